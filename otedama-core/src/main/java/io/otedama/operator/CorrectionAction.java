@@ -2,6 +2,7 @@ package io.otedama.operator;
 
 import io.otedama.Correction;
 import io.otedama.CorrectionReport;
+import io.otedama.accounting.Accounting;
 import io.otedama.activity.Details;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
@@ -58,8 +59,12 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
 
     private CorrectionReport plan(CoinLedger ledger) {
         return FutureResults.await(
-                ledger.gate().query(accounting -> new CorrectionRules(accounting, ledger.chain()).check(correction)),
+                ledger.gate().query(accounting -> rules(accounting, ledger).check(correction)),
                 "the ledger did not respond; nothing was moved");
+    }
+
+    private static CorrectionRules rules(Accounting accounting, CoinLedger ledger) {
+        return new CorrectionRules(accounting, ledger.chain(), ledger.clock().epochMillis());
     }
 
     @Override
@@ -89,7 +94,7 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
         ByteBuffer bytes =
                 LittleEndian.bytes(64 + from.length() + to.length() + reason.getBytes(StandardCharsets.UTF_8).length);
         CorrectionRecord record = new CorrectionRecord().encode(bytes, epochMillis, plan.amount(), from, to, reason);
-        if (ledger.gate().ask(accounting -> new CorrectionRules(accounting, ledger.chain()).isReturn(from, to))) {
+        if (ledger.gate().ask(accounting -> rules(accounting, ledger).isReturn(from, to))) {
             return record.asReturn();
         }
         return correction.additional() ? record.asAdditional() : record;

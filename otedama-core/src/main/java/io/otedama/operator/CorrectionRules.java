@@ -8,6 +8,8 @@ import io.otedama.CorrectionReport.Side;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CorrectionReferences;
+import io.otedama.accounting.PayoutPause;
+import io.otedama.accounting.SafetyHold;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
@@ -21,15 +23,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Validates manual ledger corrections. A correction may never take money from a miner who can be paid. It may debit
  * only the pool's own accounts, named accounts that are on hold, and unregistered accounts whose names are not payable
- * addresses. From an address it may only return an unpaid transfer; the ledger rejects that if a payment comes first. Use
- * only on the ledger's thread.
+ * addresses. From an address it may only return an unpaid transfer, which the ledger rejects if a payment comes first, or take
+ * back a credit that the pool reports as doubled. Use only on the ledger's thread.
  */
 final class CorrectionRules {
     private final Accounting accounting;
     private final Network chain;
     private final CoinText coins;
+    private final long nowMillis;
 
-    CorrectionRules(Accounting accounting, Network chain) {
+    CorrectionRules(Accounting accounting, Network chain, long nowMillis) {
+        this.nowMillis = nowMillis;
         this.accounting = accounting;
         this.chain = chain;
         this.coins = new CoinText(chain);
@@ -53,7 +57,7 @@ final class CorrectionRules {
                 return repeated(correction, target, earlier);
             }
         }
-        int from = source(correction.from(), target);
+        int from = source(correction, target);
         if (isReturn(correction.from(), target)) {
             return checkReturn(correction, from);
         }
@@ -179,7 +183,8 @@ final class CorrectionRules {
         return address;
     }
 
-    private int source(String name, String target) {
+    private int source(Correction correction, String target) {
+        String name = correction.from();
         int account = accounting.accounts().find(name);
         if (name.equals(target)) {
             throw new ConfigurationException("to", "is the same account as 'from'", "Choose a different account");
@@ -189,7 +194,12 @@ final class CorrectionRules {
                     "from", name + " is not a miner or pool account", "Copy the name from the list of balances");
         }
         RegisteredAccount customer = accounting.customers().find(name);
-        if (customer != null && !customer.isAddress() && !customer.settings().held()) {
+        boolean isHeld = customer != null && customer.settings().held();
+        long doubled = accounting.restoreOffsets().doubledCredits(nowMillis).getOrDefault(name, 0L);
+        if (takesBack(correction, doubled) && (isHeld || SafetyHold.CREDITS_DOUBLED.isIn(PayoutPause.of(accounting)))) {
+            return account;
+        }
+        if (customer != null && !customer.isAddress() && !isHeld) {
             throw new FieldConflictException(
                     "from",
                     name
@@ -200,9 +210,18 @@ final class CorrectionRules {
             throw new ConfigurationException(
                     "from",
                     name + " is a payable address, so its balance belongs to the miner",
-                    "Use a pool account, or an account whose name is not a valid address");
+                    doubled == 0
+                            ? "Use a pool account, or an account whose name is not a valid address"
+                            : "While it is on hold, you can move up to " + coins.of(doubled)
+                                    + ", which may have been credited twice, to a pool account");
         }
         return account;
+    }
+
+    private boolean takesBack(Correction correction, long doubled) {
+        return correction.amount() != null
+                && correction.amount() <= doubled
+                && isPoolAccount(accounting.accounts().find(correction.to()));
     }
 
     private static boolean isPoolAccount(int account) {

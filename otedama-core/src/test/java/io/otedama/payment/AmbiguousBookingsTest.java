@@ -348,6 +348,30 @@ class AmbiguousBookingsTest {
         assertThat(rig.balance(1, Bucket.PAYING)).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDoubledCreditCanBeTakenBackFromAnAddressThatCannotBePaidMeanwhile(boolean isHeld) throws Exception {
+        overpayAnAddress();
+        accounts.apply(new CorrectionAction(new Correction("pool:reserve", address(1), 20_000L, "lost", false)));
+        accounts.hold(address(1), isHeld);
+        accounts.apply(new CorrectionAction(new Correction("pool:reserve", address(1), 20_000L, "offset", true)));
+        cancel(1);
+        assertThat(doubledCredits()).isEqualTo(Map.of(address(1), 20_000L));
+        long before = accounts.payable(address(1));
+
+        assertThatThrownBy(() -> takeBack(20_001)).hasMessageContaining("credited twice");
+        takeBack(20_000);
+
+        assertThat(accounts.payable(address(1))).isEqualTo(before - 20_000);
+        assertThat(doubledCredits()).isEmpty();
+        assertThatThrownBy(() -> takeBack(1)).hasMessageContaining("belongs to the miner");
+        accounts.assertReplays();
+    }
+
+    private void takeBack(long amount) {
+        accounts.apply(new CorrectionAction(new Correction(address(1), "pool:reserve", amount, "credited twice")));
+    }
+
     private Map<String, Long> doubledCredits() {
         return rig.query(accounting -> accounting.restoreOffsets().doubledCredits(rig.clock.epochMillis()));
     }

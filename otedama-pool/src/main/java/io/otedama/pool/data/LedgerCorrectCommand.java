@@ -36,7 +36,7 @@ public final class LedgerCorrectCommand extends BookingCommand<CorrectionReport>
             paramLabel = "ACCOUNT",
             required = true,
             description =
-                    "The account to debit: pool:reserve, another of the pool's own accounts, a named account that is on hold, an account that cannot be paid, or an address whose unpaid transfer is returned.")
+                    "The account to debit: pool:reserve, another of the pool's own accounts, a named account that is on hold, an account that cannot be paid, an account that was credited twice, or an address whose unpaid transfer is returned.")
     private String from = "";
 
     @Option(
