@@ -48,8 +48,14 @@ abstract class WalletFixture {
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.otedama.payment.repair");
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
+    private final Logger fundsLogger = (Logger) LoggerFactory.getLogger("io.otedama.funds");
+    private final ListAppender<ILoggingEvent> fundsLog = new ListAppender<>();
+
     @BeforeEach
     void captureWarnings() {
+        fundsLog.start();
+        fundsLogger.setLevel(Level.INFO);
+        fundsLogger.addAppender(fundsLog);
         log.start();
         logger.setLevel(Level.WARN);
         logger.addAppender(log);
@@ -59,8 +65,14 @@ abstract class WalletFixture {
         return List.copyOf(log.list).toString();
     }
 
+    String fundsLog() {
+        return List.copyOf(fundsLog.list).toString();
+    }
+
     @AfterEach
     void replaysAndCloses() {
+        fundsLogger.detachAppender(fundsLog);
+        fundsLogger.setLevel(null);
         logger.detachAppender(log);
         logger.setLevel(null);
         try (rig;

@@ -80,6 +80,8 @@ class WithdrawalBookingsTest extends WalletFixture {
         wallet.fund(COIN / 4);
         assertQuiet();
         assertThat(fundsDetail()).contains("0.25000000 BTC more than the ledger");
+        assertQuiet();
+        assertThat(fundsLog()).containsOnlyOnce("ledger deposit --amount 25000000");
 
         treasury().deposit(new Deposit("pool:fee", COIN / 4, "returned", null));
         assertQuiet();

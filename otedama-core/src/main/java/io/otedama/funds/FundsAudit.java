@@ -39,6 +39,7 @@ public final class FundsAudit implements SurplusSource {
     private final RewardArrivals arrivals;
     private final SendWatch sends;
     private final UnseenSweep sweep;
+    private final SurplusLog surplusLog;
     private volatile @Nullable ComponentHealth addressHealth;
     private volatile Map<Hash256, Long> unbookedRewards = Map.of();
     private volatile Consumer<List<WalletReceipt>> scanListener = unbooked -> {};
@@ -54,6 +55,7 @@ public final class FundsAudit implements SurplusSource {
         this.arrivals = new RewardArrivals(coin);
         this.sends = new SendWatch(coin);
         this.sweep = new UnseenSweep(coin);
+        this.surplusLog = new SurplusLog(coin);
         Optional.ofNullable(coin.rewardAddress()).ifPresent(payouts::expectRewardsAt);
     }
 
@@ -151,7 +153,9 @@ public final class FundsAudit implements SurplusSource {
         } catch (PoolException e) {
             sendScan = new Scan(String.valueOf(e.getMessage()), true); // It must not hide a shortfall.
         }
-        return compare(access, totals.owed, totals.funds, sendScan);
+        FundsReading reading = compare(access, totals.owed, totals.funds, sendScan);
+        surplusLog.update(access, reading);
+        return reading;
     }
 
     private record Totals(Liabilities owed, long funds) {}

@@ -28,6 +28,12 @@ public record FundsReading(
         Map<Hash256, Long> unbooked,
         Map<Hash256, Long> unassigned,
         Scan scan) {
+    /** Returns what the pool has beyond its ledger, apart from unbooked rewards. It includes upstream payments that are not final. */
+    public long surplus(long coldStorage) {
+        long ofRewards = unbooked.values().stream().mapToLong(Long::longValue).sum();
+        return isReconciled && !isBetweenWallets ? liabilities.surplusIn(funds + coldStorage - ofRewards) : 0;
+    }
+
     /**
      * The comparison of the wallet's rewards with the ledger.
      *

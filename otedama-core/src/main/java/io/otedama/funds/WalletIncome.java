@@ -55,7 +55,7 @@ record WalletIncome(
     static WalletIncome read(AuditedCoin coin, Wallet wallet) {
         int tip = coin.tipHeight().getAsInt();
         Scope scope = coin.ledger().ask(Scope::of);
-        int depth = tip == 0 ? Integer.MAX_VALUE : RewardScan.depth(tip, scope.checkedHeight);
+        int depth = tip == 0 ? depthByWallet(wallet, scope) : RewardScan.depth(tip, scope.checkedHeight);
         Optional<List<WalletReceipt>> rewards = wallet.rewards(depth).map(all -> ownRewards(all, scope, coin, wallet));
         return new WalletIncome(
                 rewards,
@@ -63,6 +63,14 @@ record WalletIncome(
                 coin.walletMaturity(),
                 tip == 0 && rewards.isEmpty() ? spendableHeightByWallet(coin, wallet) : coin.spendableHeight(),
                 !coin.policy().externalAddress());
+    }
+
+    /** The whole history of a large pool's wallet takes minutes to read. */
+    private static int depthByWallet(Wallet wallet, Scope scope) {
+        OptionalInt tip = scope.checkedHeight > RewardScan.FIRST_CHECKPOINT
+                ? PaymentContext.heightOf(wallet)
+                : OptionalInt.empty();
+        return tip.isPresent() ? RewardScan.depth(tip.getAsInt(), scope.checkedHeight) : Integer.MAX_VALUE;
     }
 
     /** The journal's last tip will not do: rewards that have matured since then would count as a surplus. */

@@ -5,6 +5,7 @@ import io.otedama.accounting.MergedJournal;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineLedgerWriter;
 import io.otedama.coin.OfflineReplay;
+import io.otedama.funds.Surplus;
 import io.otedama.funds.SurplusSource;
 import io.otedama.host.LoggedErrors;
 import io.otedama.operator.AccountScope;
@@ -14,12 +15,14 @@ import io.otedama.operator.OperatorLedger;
 import io.otedama.operator.OwnerLimits;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.snapshot.CoinSnapshots;
+import io.otedama.spi.ChainView;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -37,6 +40,7 @@ public final class StoredLedger {
     private final LongConsumer progress;
     private final Consumer<String> notes;
     private SurplusSource surplus = SurplusSource.UNKNOWN;
+    private @Nullable ChainView node;
 
     /**
      * @param chain the chain of the primary or a merge-mined coin
@@ -55,6 +59,17 @@ public final class StoredLedger {
     public StoredLedger comparedWith(SurplusSource wallet) {
         surplus = wallet;
         return this;
+    }
+
+    /** Lets actions ask the pool's nodes, if there are any, and returns this ledger. */
+    public StoredLedger confirmedBy(@Nullable ChainView nodes) {
+        node = nodes;
+        return this;
+    }
+
+    /** Compares the ledger with its wallet. See {@link SurplusSource#read}. */
+    public Optional<Surplus> surplus(JournalSource journal) {
+        return surplus.read(readOnlyGate(chain, journal));
     }
 
     /** Recomputes the current ledger and runs a query on it. */
@@ -122,7 +137,7 @@ public final class StoredLedger {
                 setup.rejectsNames(),
                 OwnerLimits.ofStoppedPool(setup.selfService()));
         return new OperatorLedger(new CoinLedger(
-                chain, gate, replay(records), PoolClock.system(), null, () -> scope, null, null, surplus, null));
+                chain, gate, replay(records), PoolClock.system(), null, () -> scope, null, null, surplus, node));
     }
 
     /** Returns a replay of this coin's records in the pool's journal. */

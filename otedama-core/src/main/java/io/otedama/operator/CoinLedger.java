@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param schemeUpdates null for the ledger of a stopped pool
  * @param fundsAudit compares this ledger with its wallet; null unless a running pool has one
  * @param surplus reads the wallet for the actions that must agree with it
- * @param node null for the ledger of a stopped pool
+ * @param node null for a stopped pool whose settings are not at hand
  */
 public record CoinLedger(
         Network chain,

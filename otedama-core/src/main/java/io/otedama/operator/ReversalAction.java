@@ -18,7 +18,7 @@ import io.otedama.spi.ReversalRecord.Credit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Takes back the unpaid credits of a lost block, once the node of a running pool has confirmed the loss. Replays the journal from before the block matured. */
+/** Takes back the unpaid credits of a lost block, once the pool's node has confirmed the loss. Replays the journal from before the block matured. */
 public record ReversalAction(Reversal reversal) implements OperatorAction<Reversal.Report> {
     @Override
     public Operation operation() {
@@ -89,7 +89,7 @@ public record ReversalAction(Reversal reversal) implements OperatorAction<Revers
         if (state == ChainView.State.IN_CHAIN) {
             throw new PoolException(
                     "block " + block.hash()
-                            + " is in the node's best chain again, so there is nothing to reverse. The pool will record that shortly");
+                            + " is in the node's best chain again, so there is nothing to reverse. A running pool records that shortly");
         }
         if (state == ChainView.State.UNKNOWN) {
             throw new PoolException(

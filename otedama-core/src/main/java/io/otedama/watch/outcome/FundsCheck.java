@@ -94,7 +94,8 @@ final class FundsCheck {
     /** Takes the findings from this reading, and returns its summary. */
     private String accept(FundsReading reading) {
         findings = judge(reading);
-        long surplus = previous == null ? 0 : Math.min(surplus(previous), surplus(reading));
+        long coldStorage = coin.policy().coldStorage();
+        long surplus = previous == null ? 0 : Math.min(previous.surplus(coldStorage), reading.surplus(coldStorage));
         previous = reading;
         if (!reading.scan().hasFailed()) {
             unverifiedChecks = 0;
@@ -102,14 +103,6 @@ final class FundsCheck {
         return (surplus == 0 ? "" : "the pool has " + coin.format(surplus) + " more than the ledger accounts for; ")
                 + summarize(reading)
                 + OutflowReport.summary(coin, reading.outflows());
-    }
-
-    /** Returns the coins that belong to no account, such as a payout that a miner has sent back. Unbooked rewards have their own finding. */
-    private long surplus(FundsReading reading) {
-        return reading.isReconciled() && !reading.isBetweenWallets()
-                ? reading.liabilities()
-                        .surplusIn(reading.funds() + coin.policy().coldStorage() - Finding.total(reading.unbooked()))
-                : 0;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.otedama.pool.data;
 
+import io.otedama.OfflineCoin;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.offline.AccountSetup;
@@ -9,6 +10,7 @@ import io.otedama.operator.OperatorAction;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.request.RequestSender;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.spi.ChainView;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.ShareJournal;
@@ -48,6 +50,12 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
     /** Returns the settings that a stopped pool's accounts are checked against. Most actions need none. */
     protected AccountSetup accountSetup(JournalSource journal, LedgerStore snapshots) {
         return AccountSetup.unconfigured(ledgerChain(journal, snapshots));
+    }
+
+    /** Returns the nodes that the action asks while the pool is stopped. Most actions need none. */
+    @Nullable
+    ChainView nodes(OfflineCoin selected, Network chain) {
+        return null;
     }
 
     @Override
@@ -128,7 +136,9 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
 
     private StoredLedger storedLedger(JournalSource journal, LedgerStore snapshots, LongConsumer progress) {
         Network chain = ledgerChain(journal, snapshots);
+        OfflineCoin selected = coin.find(journal, snapshots);
         return new StoredLedger(chain, snapshots, progress, output()::note)
-                .comparedWith(new ConfiguredWallet(location(), coin.find(journal, snapshots), chain));
+                .comparedWith(new ConfiguredWallet(location(), selected, chain))
+                .confirmedBy(nodes(selected, chain));
     }
 }

@@ -31,7 +31,7 @@ abstract class BookingCommand<R> extends ActionCommand<R> {
     @Override
     protected final int run() {
         try {
-            return dryRun ? previewWithWallet() : super.run();
+            return dryRun ? dryRun() : super.run();
         } catch (ConfigurationException e) {
             throw Problems.renamed(
                     e, key -> Set.of("from", "to", "amount", "reason").contains(key) ? "--" + key : key);
@@ -39,7 +39,7 @@ abstract class BookingCommand<R> extends ActionCommand<R> {
     }
 
     /** A running pool can read its wallet even if this command lacks the settings or the secrets for that. */
-    private int previewWithWallet() {
+    int dryRun() {
         try {
             return preview();
         } catch (WalletUnreadException e) {

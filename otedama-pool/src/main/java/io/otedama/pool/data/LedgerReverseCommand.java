@@ -1,5 +1,6 @@
 package io.otedama.pool.data;
 
+import io.otedama.OfflineCoin;
 import io.otedama.Reversal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -7,7 +8,10 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Calls;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.ReversalAction;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.spi.ChainView;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -18,7 +22,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "The pool bears the credits that were already paid. If the block returns to the chain, the credits are restored."
-                    + " Exit code 1 if the block is not LOST, or the running pool's node does not confirm that.",
+                    + " Exit code 1 if the block is not LOST, or the pool's node does not confirm that.",
             "",
             "Example:",
             "  ledger reverse BLOCK --reason reorganisation --dry-run",
@@ -36,6 +40,23 @@ public final class LedgerReverseCommand extends BookingCommand<Reversal.Report> 
     @Override
     protected OperatorAction<Reversal.Report> action(Network chain) {
         return new ReversalAction(reversal());
+    }
+
+    @Override
+    @Nullable
+    ChainView nodes(OfflineCoin selected, Network chain) {
+        if (location().namesNodes(selected)) {
+            return new ConfiguredNodes(location(), selected, chain);
+        }
+        output().note(
+                        "no node is asked whether the block is still lost: name the pool's settings, with its nodes, in --config");
+        return null;
+    }
+
+    /** A running pool can ask its nodes even if this command lacks the settings or the secrets for that. */
+    @Override
+    int dryRun() {
+        return isInUse() && askPool(true) ? ExitCode.OK : preview();
     }
 
     private Reversal reversal() {

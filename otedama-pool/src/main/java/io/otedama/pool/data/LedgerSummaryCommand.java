@@ -9,6 +9,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.view.FinancesView;
 import io.otedama.internal.SafeClose;
+import io.otedama.offline.StoredLedger;
 import io.otedama.payment.WalletFunds;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.ReadingCommand;
@@ -64,6 +65,7 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
         table.row("  in unconfirmed payments", formatAmount(unit, view.paying()));
         table.row("wallet funds", formatAmount(unit, view.wallet()));
         table.row("wallet after paying miners", formatAmount(unit, view.surplus()));
+        table.row("unbooked coins", formatAmount(unit, wallet == null ? null : unbookedCoins(coin, chain, journal)));
         output().table(table);
         return ExitCode.OK;
     }
@@ -91,6 +93,20 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
             return null;
         } finally {
             SafeClose.close(wallet instanceof AutoCloseable closeable ? closeable : null);
+        }
+    }
+
+    /** Returns the coins that belong to no account, or null if the wallet cannot be compared with the ledger. */
+    private @Nullable Long unbookedCoins(OfflineCoin coin, Network chain, JournalReader journal) {
+        try {
+            return new StoredLedger(chain, snapshots(), progress(journal), note -> {})
+                    .comparedWith(new ConfiguredWallet(location(), coin, chain))
+                    .surplus(journal)
+                    .map(surplus -> Math.max(0, surplus.unexplained()))
+                    .orElse(null);
+        } catch (PoolException e) {
+            output().note("unbooked coins are unknown: " + e.getMessage());
+            return null;
         }
     }
 

@@ -12,6 +12,7 @@ import io.otedama.pool.input.EnvironmentSettings;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.input.YamlFile;
+import io.otedama.spi.CoinNode;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -279,6 +280,24 @@ public final class PoolLocation {
     /** Returns whether the settings have a wallet for a coin. */
     public boolean namesWallet(OfflineCoin coin) {
         return readCoin(coin, section -> section.exact("wallet")).isPresent();
+    }
+
+    /** Returns whether the settings have nodes for a coin. */
+    public boolean namesNodes(OfflineCoin coin) {
+        return readCoin(coin, section -> section.has("nodes")).orElse(false);
+    }
+
+    /** Creates the adapter for a coin's {@linkplain #namesNodes nodes}. It is not started, and the caller closes it. */
+    public CoinNode node(OfflineCoin coin, Network chain) {
+        if (CoinFamilies.of(chain).isPresent()) {
+            return read(Map.of(), root -> FamilySettings.readNamed(root, CustomParts.NONE))
+                    .orElseThrow(() -> new ConfigurationException(
+                            FamilySettings.KEY, "is missing", "Name the pool's settings, with family and nodes"))
+                    .openNode(readCoin(coin, section -> section.text("address")).orElse(""));
+        }
+        return NodeReader.builder(readCoin(coin, NodeReader::nodes).orElseThrow(), List.of())
+                .network(chain)
+                .build();
     }
 
     /** Returns the passphrase that the settings have for a coin's wallet. */

@@ -15,6 +15,8 @@ import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.DataCommands;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
@@ -30,6 +32,7 @@ import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -142,13 +145,40 @@ class LedgerFundsCommandTest {
             assertThat(run("deposit", config, "--amount=" + 51 * COIN, "--reason=x")
                             .err())
                     .contains("only 50.");
+            assertThat(ledger("summary", config))
+                    .anyMatch(row -> row.matches("unbooked coins +" + BigDecimal.valueOf(funds + 2, 8)));
             ledger("deposit", config, "--amount=" + funds, "--reason=x");
+            assertThat(ledger("summary", config)).anyMatch(row -> row.matches("unbooked coins +0.00000002"));
             assertThat(run("deposit", config, "--amount=3", "--reason=x", "--dry-run")
                             .err())
                     .contains("only 0.00000002");
             node.failCalls("listunspent", 1, -18, "Requested wallet does not exist or is not loaded");
             assertThat(run("deposit", config, "--amount=1", "--reason=x").err()).contains("nothing was booked");
             assertThat(payable("pool:fee")).isEqualTo(funds);
+        }
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void reversalInStoppedPoolAsksItsNode() throws IOException {
+        Path settings = lists.resolve("pool.yaml");
+        String config = "--config=" + settings;
+        RegtestChain chain = RegtestChain.builder().build();
+        try (RegtestServer node = RegtestServer.start(chain)) {
+            Files.writeString(settings, "nodes: [" + node.url() + "]\n");
+            String block = chain.mineBlock().hash().toString();
+            append(new ConfigRecord().encode(buffer(), 0, "pplns", "", 0, 0, ""));
+            for (Status status : List.of(Status.FOUND, Status.IN_CHAIN, Status.MATURE, Status.LOST)) {
+                append(new BlockRecord().encode(buffer(), 0, status, 1, Hash256.ofDisplay(block), 1, 1, 1, COIN, 0));
+            }
+
+            assertThat(run("reverse", block, config, "--reason=x").err()).contains("in the node's best chain");
+            assertThat(run("reverse", block, config, "--reason=x", "--dry-run").err())
+                    .contains("in the node's best chain");
+            assertThat(run("reverse", block, "--reason=x", "--dry-run").err()).contains("no node is asked");
+
+            chain.reorg(1);
+            assertThat(ledger("reverse", block, config, "--reason=x").get(0)).startsWith("reversal: ");
         }
     }
 
