@@ -168,7 +168,8 @@ final class SendHistory {
                         Reason.REFUSED,
                         "the wallet at " + rpc.name() + " has more than " + PAGE_SIZE * MAX_PAGES
                                 + " outputs since the pool's last known payment, too many to check for unrecorded payments;"
-                                + " give the pool a dedicated wallet");
+                                + " move its coins to a dedicated wallet, as docs/runbooks/upgrade.md#change-the-node-or-the-wallet"
+                                + " describes");
             }
         }
         List<WalletSend> all = new ArrayList<>();
