@@ -10,9 +10,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.Reconciliation.Kind;
 import io.otedama.Reconciliation.TransactionEdit;
 import io.otedama.chain.Hash256;
+import io.otedama.ledger.HistoryGap;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.RegionNoteRecord;
+import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.Tags;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -72,6 +76,36 @@ class MisplacedRestoreTest {
         rig.approve(rig.sheet());
 
         assertThat(rig.payable(ALICE)).isEqualTo(10 * COIN);
+    }
+
+    @Test
+    void thePeriodOfALateMarkedCopyBeginsBeforeItsFirstStart() {
+        long copiedMillis = rig.now();
+        losePayoutOfFourCoins();
+        rig.putBackCopy(false);
+        rig.start();
+        rig.pool.pool.payouts().orElseThrow().refresh().join();
+        rig.pool.clock.advance(Duration.ofMinutes(1));
+        rig.mark();
+
+        assertThat(rig.sheet().fromMillis()).isLessThanOrEqualTo(copiedMillis);
+        // Address requests are cancelled if they were pending at the start of this period.
+        HistoryGap gap = rig.gate().ask(ledger -> ledger.restores().openGap().orElseThrow());
+        assertThat(gap.fromMillis()).isLessThanOrEqualTo(copiedMillis);
+    }
+
+    @Test
+    void aSendOfOtherPeoplesCoinsIsNoWithdrawal() {
+        rig.backUp();
+        rig.wallet.fund(2 * COIN);
+        rig.wallet.spendAll(-COIN, new PaymentOutput(RestoreRig.script(FakeAddresses.of(77)), COIN));
+        rig.wallet.mine(1);
+        rig.height += 10;
+        rig.restore();
+
+        assertThat(rig.sheet().transactions())
+                .extracting(Reconciliation.Transaction::kind)
+                .containsExactly(Kind.IGNORE);
     }
 
     @Test

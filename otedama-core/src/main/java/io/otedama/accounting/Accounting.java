@@ -261,6 +261,7 @@ public final class Accounting implements AutoCloseable {
                 state.restores.onOpened(record);
                 state.reconciliations.onRestored();
             }
+            case RESTORE_EXTENDED -> state.restores.extendBackTo(record.sinceMillis());
             case LOST_PAYMENT -> {
                 state.restores.onLostPayment(record);
                 state.reconciliations.onDeprecatedProcedure();
@@ -492,6 +493,11 @@ public final class Accounting implements AutoCloseable {
     /** Returns whether every reader of the journal supports the records of BOOT format 16. */
     public boolean supportsListings() {
         return state.rules.supportsListings();
+    }
+
+    /** Returns whether every reader of the journal supports the records of BOOT format 17. */
+    public boolean tracksBlockValues() {
+        return state.rules.tracksBlockValues();
     }
 
     public OutsideSendBook outsideSends() {

@@ -49,7 +49,7 @@ public record OwnerChangeAction(String linkHash, Account requested) implements O
         }
         AccountChanges rules = new AccountChanges(ledger, List.of());
         AccountOutcome plan = rules.plan(stored, requested, false, false);
-        long now = rules.nowMillis();
+        long now = ledger.delayTime().earliestMillis();
         // Each cancellation follows a counted request, and a thief who has used up the limit must not prevent it.
         if (!plan.isChanged() || onlyCancels(stored, plan, now)) {
             return plan;
@@ -58,7 +58,8 @@ public record OwnerChangeAction(String linkHash, Account requested) implements O
         checkSettings(checks, stored.settings(), plan.account().settings(), limits);
         plan.changedPayTo().forEach(ticker -> checkAddresses(checks, stored, plan.account(), ticker, now));
         checks.throwIfAny();
-        return new AccountOutcome(plan.account().withOwner(counted(plan, now)), true, plan.changedPayTo());
+        return new AccountOutcome(
+                plan.account().withOwner(counted(plan, rules.nowMillis())), true, plan.changedPayTo());
     }
 
     @Override

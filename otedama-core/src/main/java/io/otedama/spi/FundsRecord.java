@@ -73,7 +73,9 @@ public final class FundsRecord extends RecordView {
         /** The chain has been searched for the blocks that such runs have lost. */
         CUT_RUNS_CHECKED(13),
         /** The block of a recovered reward that is still unassigned has left the chain. It needs BOOT format 10. */
-        REWARD_ORPHANED(14);
+        REWARD_ORPHANED(14),
+        /** The copy had run before it was marked, so the open restore's period begins earlier. It needs BOOT format 17. */
+        RESTORE_EXTENDED(15);
 
         private final int code;
 
@@ -159,6 +161,12 @@ public final class FundsRecord extends RecordView {
     public static FundsRecord lostPayment(long epochMillis, Hash256 txid, long sinceMillis, long paid, long excess) {
         Map<String, Long> amounts = new TreeMap<>(Map.of(PAID, paid, EXCESS, excess));
         return of(epochMillis, Kind.LOST_PAYMENT, txid, 0, amounts, "", "").since(sinceMillis);
+    }
+
+    /** @param sinceMillis the time of the copy's last job */
+    public static FundsRecord restoreExtended(long epochMillis, long sinceMillis) {
+        return of(epochMillis, Kind.RESTORE_EXTENDED, Hash256.ZERO, 0, Map.of(), "", "")
+                .since(sinceMillis);
     }
 
     public static FundsRecord restoreClosed(long epochMillis) {

@@ -99,12 +99,10 @@ final class HeldSendAdvice {
 
     /** Booking a lost payout would commit the ledger to the deprecated procedure. */
     private String withOldCopyAdvice(String remedy, boolean comesFirst) {
-        String oldCopy = mark();
+        String oldCopy = ". If this data directory is an older copy, book nothing: " + mark();
         return comesFirst
-                ? ". If this data directory is an older copy, book nothing: " + oldCopy + ". If it is current, "
-                        + remedy
-                : ". " + Character.toUpperCase(remedy.charAt(0)) + remedy.substring(1)
-                        + ". If this data directory is an older copy, do neither: " + oldCopy;
+                ? oldCopy + ". If it is current: " + remedy
+                : ". " + Character.toUpperCase(remedy.charAt(0)) + remedy.substring(1) + oldCopy;
     }
 
     private String mark() {
@@ -117,6 +115,9 @@ final class HeldSendAdvice {
         long declared = ledger.query(accounting -> accounting.outsideSends().coldStorage());
         long unmatched = ledger.query(accounting -> accounting.outsideSends().unmatchedColdStorage());
         CoinUnit unit = CoinUnit.of(network);
+        if (outflow.total() == 0) {
+            return "it spends no coins of the pool. If it paid no miner";
+        }
         String coldStorage = "if it went to cold storage, set payments.coldStorage to "
                 + unit.format(
                         declared - unmatched + outflow.sent(), network.rules().ticker()) + " and restart the pool";

@@ -88,7 +88,9 @@ final class OutsideSendRecorder {
         boolean isTransfer = !isOld && isTransfer(send, measured);
         record(isTransfer ? Kind.TRANSFER : Kind.OUTFLOW, measured);
         matchBookings();
-        if (isTransfer) {
+        if (isTransfer && measured.total() == 0) {
+            ledger.logLine(send.txid()).log("the wallet has sent a transaction that spends no coins of the pool");
+        } else if (isTransfer) {
             ledger.logLine(send.txid()).log("transfer within the wallet, for a fee of {}", format(measured.fee()));
         } else if (isOld) {
             record(Kind.DISMISSED, send.txid());

@@ -44,6 +44,7 @@ public final class SendsNotInJournal {
     private final OutsideSendRecorder recorder;
     private final OutsideSendTracker tracker;
     private final WithdrawalNotes notes;
+    private final LateMark lateMark;
 
     private Set<Hash256> held = Set.of();
     private long heldSinceNs;
@@ -58,6 +59,7 @@ public final class SendsNotInJournal {
         this.recorder = new OutsideSendRecorder(context, maxFee, coldStorage);
         this.tracker = new OutsideSendTracker(context.wallet(), recorder);
         this.notes = new WithdrawalNotes(ledger, context.wallet(), recorder);
+        this.lateMark = new LateMark(ledger);
     }
 
     /** Takes over what another instance has seen, so that a dry run judges each transaction as that one would. */
@@ -83,6 +85,7 @@ public final class SendsNotInJournal {
         List<WalletSend> holding = unjudged.isEmpty() ? List.of() : judge(ownOutputs.removeFrom(unjudged));
         sightings.onHeld(holding, returned.keySet());
         sightings.onRead();
+        lateMark.extendRestore(holding.stream().map(sightings::of));
         noteHeld(holding);
         if (holding.isEmpty()) {
             history.onAllJudged();

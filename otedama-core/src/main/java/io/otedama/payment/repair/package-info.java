@@ -9,6 +9,7 @@
  *     BlocksNotInChain         a credited block has left the chain                  CoinbaseReissue
  *     ReceiptsNotInChain       a credited upstream payment has left the chain
  *   SendClassifier           the rules that judge each transaction of the wallet
+ *   LateMark                 dates the end of a copy that had run before it was marked
  *   OutsideSendRecorder      journals one that is no payment                        WithdrawalNotes, BookingMatcher
  *   OutsideSendTracker       such a transaction was replaced, or has returned
  *   ConfirmedPaymentCheck    a final payment has left the chain, or a manual one paid less than was booked

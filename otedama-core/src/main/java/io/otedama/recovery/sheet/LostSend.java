@@ -44,6 +44,7 @@ import java.util.Set;
  * @param outputs what it paid outside the wallet, by canonical address
  * @param total what it sent outside the wallet, without the fee; may be empty if its payees are unknown
  * @param payeesFee the part of the fee that was deducted from the payees
+ * @param fundedByOthers the part of what it sent that was no coin of the pool
  * @param isWithdrawn whether the ledger has a withdrawal with its id as the reference
  * @param firstSeen empty for a transfer that the wallet does not list
  * @param mayFollowRestore whether it may instead have been made since the restore
@@ -56,6 +57,7 @@ record LostSend(
         OptionalLong total,
         Wallet.Origin origin,
         long payeesFee,
+        long fundedByOthers,
         boolean isWithdrawn,
         Optional<Sighting> firstSeen,
         boolean mayFollowRestore) {
@@ -113,6 +115,7 @@ record LostSend(
                                 && coin.policy().feePayer() == FeePayer.OUTPUTS
                         ? feeBeforeBumps(wallet, send, fee)
                         : 0,
+                wallet.fundedByOthers(send.txid()),
                 coin.ledger().ask(accounting -> hasReference(accounting, send.txid())),
                 access.firstSeen(send),
                 mayFollowRestore(coin, access, send, origin));
@@ -136,6 +139,11 @@ record LostSend(
         long opened = coin.ledger().ask(accounting -> accounting.restores().openedSequence());
         return coin.ledger().ask(Accounting::restore).stage() == Stage.FIRST_SHEET
                 && BackupGap.hasRecordBetween(journal, opened, seen.sequence(), RecordType.BOOT);
+    }
+
+    /** Returns what has left the pool's coins, without the fee. */
+    long ownAmount() {
+        return Math.max(0, amount() - fundedByOthers);
     }
 
     /** Whether the operator has declared it a payment, and no running pool saw it being made. */

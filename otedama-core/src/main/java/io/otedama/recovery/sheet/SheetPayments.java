@@ -152,6 +152,11 @@ final class SheetPayments {
         if (send.isWithdrawn()) {
             return line(send, Kind.IGNORE, "", "the ledger has a withdrawal with its id as the reference");
         }
+        if (send.fundedByOthers() > 0
+                && send.ownAmount() == 0
+                && send.transaction().fee() <= 0) {
+            return line(send, Kind.IGNORE, "", "it spends no coins of the pool");
+        }
         // Wallets report whole seconds.
         if (ledger.fromMillis < ledger.boundaryMillis
                 && send.send().epochMillis() / 1_000 < ledger.fromMillis / 1_000) {
@@ -195,7 +200,7 @@ final class SheetPayments {
                 if (edits.payments.containsKey(send.txid())) {
                     bookPaymentLines(send, line);
                 } else {
-                    bookWithdrawal(send, line.account(), send.amount() + line.fee());
+                    bookWithdrawal(send, line.account(), send.ownAmount() + line.fee());
                 }
             }
             case TRANSFER -> bookWithdrawal(send, line.account(), line.fee());
