@@ -3,7 +3,7 @@
   <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
-      <pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{0} - %msg %kvp%n</pattern>
+      <pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{0} - %msg%n</pattern>
     </encoder>
   </appender>
   <logger name="org.apache.ratis" level="${otedama.log:-ERROR}" /> <!-- as in the pool: it warns each second of a member that is away -->

@@ -11,7 +11,9 @@ import org.slf4j.event.Level;
 import org.slf4j.helpers.MessageFormatter;
 import org.slf4j.helpers.NOPLogger;
 import org.slf4j.spi.CallerBoundaryAware;
+import org.slf4j.spi.DefaultLoggingEventBuilder;
 import org.slf4j.spi.LocationAwareLogger;
+import org.slf4j.spi.LoggingEventAware;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
@@ -97,7 +99,8 @@ public final class Log {
         return new Line(level);
     }
 
-    /** A line with structured fields. SLF4J 1.7 has none, so there they follow the message. Not thread-safe. */
+    /** A line with fields. They follow the message, because most log patterns print nothing else. A backend that keeps
+     * key-value pairs gets them as such too. Not thread-safe. */
     public final class Line {
         private final Level level;
         private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
@@ -125,22 +128,38 @@ public final class Log {
         try {
             Throwable cause = values.length > 0 && values[values.length - 1] instanceof Throwable last ? last : null;
             @Nullable Object[] arguments = cause == null ? values : Arrays.copyOf(values, values.length - 1);
+            if (!fields.isEmpty()) {
+                format += "{}";
+                arguments = Arrays.copyOf(arguments, arguments.length + 1);
+                arguments[arguments.length - 1] = textOf(fields);
+            }
             if (SLF4J_2 && !fields.isEmpty()) {
                 Slf4j2.write(logger, boundary, level, fields, format, arguments, cause);
             } else if (SLF4J_2 && logger instanceof LocationAwareLogger located) {
                 located.log(null, boundary.getName(), level.toInt(), format, arguments, cause);
             } else {
                 // Several bindings of SLF4J 1.7 ignore the arguments of a call with a location.
-                StringBuilder text = new StringBuilder()
-                        .append(MessageFormatter.arrayFormat(format, arguments, null)
-                                .getMessage());
-                fields.forEach(
-                        (key, value) -> text.append(' ').append(key).append('=').append(value));
-                writeText(boundary, level, text.toString(), cause);
+                writeText(
+                        boundary,
+                        level,
+                        String.valueOf(MessageFormatter.arrayFormat(format, arguments, null)
+                                .getMessage()),
+                        cause);
             }
         } catch (Throwable e) {
             reportFailure(e);
         }
+    }
+
+    private static String textOf(Map<String, ?> fields) {
+        StringBuilder text = new StringBuilder();
+        fields.forEach((key, value) -> text.append(field(key, value)));
+        return text.toString();
+    }
+
+    /** Returns a field as it follows a message. Quotes are escaped, so that a worker's name cannot forge another field. */
+    public static String field(String key, @Nullable Object value) {
+        return " " + key + "=\"" + String.valueOf(value).replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
     private void writeText(Class<?> boundary, Level level, String text, @Nullable Throwable cause) {
@@ -184,8 +203,11 @@ public final class Log {
             if (line instanceof CallerBoundaryAware located) {
                 located.setCallerBoundary(boundary.getName());
             }
-            for (Map.Entry<String, ?> field : fields.entrySet()) {
-                line = line.addKeyValue(field.getKey(), field.getValue());
+            // For a backend without pairs, SLF4J would put them in front of the message, which has them already.
+            if (logger instanceof LoggingEventAware || !(line instanceof DefaultLoggingEventBuilder)) {
+                for (Map.Entry<String, ?> field : fields.entrySet()) {
+                    line = line.addKeyValue(field.getKey(), field.getValue());
+                }
             }
             line.setCause(cause).log(format, arguments);
         }

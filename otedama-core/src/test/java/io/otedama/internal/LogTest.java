@@ -30,11 +30,22 @@ class LogTest {
         assertThat(lines).hasSize(2).allSatisfy(line -> {
             assertThat(line.getCallerData()[0].getMethodName()).isEqualTo("logBothForms");
             assertThat(line.getLevel()).isEqualTo(Level.WARN);
-            assertThat(line.getMessage()).isEqualTo("block {}");
-            assertThat(line.getFormattedMessage()).isEqualTo("block 7");
             assertThat(line.getThrowableProxy().getMessage()).isEqualTo("cause");
         });
+        assertThat(lines).extracting(ILoggingEvent::getMessage).containsExactly("block {}", "block {}{}");
+        assertThat(lines)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .containsExactly("block 7", "block 7 node=\"a\"");
         assertThat(lines.get(1).getKeyValuePairs()).hasToString("[node=\"a\"]");
+    }
+
+    @Test
+    void aValueCannotForgeAFieldInTheMessage() {
+        onLine(line -> {});
+
+        log.atWarn().addKeyValue("worker", "{}\\\" block=\"00").log("found");
+
+        assertThat(lines.get(0).getFormattedMessage()).isEqualTo("found worker=\"{}\\\\\\\" block=\\\"00\"");
     }
 
     @Test

@@ -35,6 +35,7 @@ class PaymentLogTest {
     private List<String> loggedMessages() {
         return List.copyOf(lines.list).stream()
                 .map(ILoggingEvent::getFormattedMessage)
+                .map(message -> message.replaceFirst(" chain=\"[\\w-]+\" txid=\"\\p{XDigit}{64}\"$", " (txid)"))
                 .toList();
     }
 
@@ -43,11 +44,11 @@ class PaymentLogTest {
         rig.credit(1, 50_000);
         rig.credit(2, 60_000);
         rig.dueRound();
-        assertThat(loggedMessages()).containsExactly("payment 1 sends 0.00110000 to 2 accounts");
+        assertThat(loggedMessages()).containsExactly("payment 1 sends 0.00110000 to 2 accounts (txid)");
         rig.round();
         rig.wallet.mine(3);
         rig.round();
         assertThat(loggedMessages())
-                .containsExactly("payment 1 sends 0.00110000 to 2 accounts", "payment 1 is CONFIRMED");
+                .containsExactly("payment 1 sends 0.00110000 to 2 accounts (txid)", "payment 1 is CONFIRMED (txid)");
     }
 }

@@ -102,7 +102,7 @@ class MinimumVersionsIT {
         assertThat(run(FaultyHost.class, jars, "pool.yaml"))
                 .containsPattern("paid [1-9]\\d+, pool RUNNING")
                 .containsPattern("io.otedama.block.NodeSubmitter\\S*: Could not submit block \\p{XDigit}{64}")
-                .containsPattern("io.otedama.block.BlockSender\\S*: Node responded .* outcome=ACCEPTED")
+                .containsPattern("io.otedama.block.BlockSender\\S*: Node responded .* outcome=\"ACCEPTED\"")
                 .containsOnlyOnce("Otedama: logging failed");
     }
 

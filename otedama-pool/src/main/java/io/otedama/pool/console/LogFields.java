@@ -2,7 +2,9 @@ package io.otedama.pool.console;
 
 import ch.qos.logback.classic.pattern.ClassicConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import io.otedama.internal.Log;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.slf4j.event.KeyValuePair;
 
@@ -13,17 +15,12 @@ import org.slf4j.event.KeyValuePair;
 public final class LogFields extends ClassicConverter {
     @Override
     public String convert(ILoggingEvent event) {
-        String message = event.getFormattedMessage().replace("=\"", "=\\\"");
-        List<KeyValuePair> pairs = event.getKeyValuePairs();
-        return pairs == null || pairs.isEmpty()
-                ? message
-                : message
-                        + pairs.stream()
-                                .map(pair -> " " + pair.key + "=\"" + escaped(String.valueOf(pair.value)) + '"')
-                                .collect(Collectors.joining());
-    }
-
-    private static String escaped(String value) {
-        return value.replace("\\", "\\\\").replace("\"", "\\\"");
+        List<KeyValuePair> pairs = Objects.requireNonNullElse(event.getKeyValuePairs(), List.of());
+        String fields =
+                pairs.stream().map(pair -> Log.field(pair.key, pair.value)).collect(Collectors.joining());
+        String message = event.getFormattedMessage();
+        // Otedama's own messages end with their fields, unlike those of plug-ins and libraries.
+        String text = message.endsWith(fields) ? message.substring(0, message.length() - fields.length()) : message;
+        return text.replace("=\"", "=\\\"") + fields;
     }
 }
