@@ -28,7 +28,6 @@ import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.socket.LayeredConnectionSocketFactory;
 import org.apache.hc.client5.http.socket.PlainConnectionSocketFactory;
@@ -89,9 +88,7 @@ final class HttpTransport implements HttpClient, AutoCloseable {
                 .build();
         this.http = HttpClients.custom()
                 .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
-                        .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
-                                .http1Config(headerLimits)
-                                .build())
+                        .setConnectionFactory(socket -> new UnloggedConnection(headerLimits, socket))
                         .setDefaultConnectionConfig(connection)
                         .setSSLSocketFactory(tls())
                         .setMaxConnTotal(MAX_CONNECTIONS)

@@ -9,6 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.sun.net.httpserver.HttpHandler;
 import io.otedama.internal.Threads;
 import io.otedama.spi.BackupTarget;
@@ -30,6 +34,7 @@ import java.time.Duration;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -40,6 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Servers that hang, trickle or fail TLS, and callers that give up. */
 class S3ConnectionsTest {
@@ -100,6 +106,29 @@ class S3ConnectionsTest {
 
     private void awaitRequests(int count) {
         await().atMost(Duration.ofMinutes(5)).until(() -> server.requests.size() >= count);
+    }
+
+    @Test
+    void debugLogHasNeitherTheSignatureNorTheContent() {
+        server.respond(response(200, "private content"));
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        Logger library = (Logger) LoggerFactory.getLogger("org.apache.hc");
+        Level before = library.getLevel();
+        library.setLevel(Level.DEBUG);
+        library.addAppender(log);
+        try (S3Target target = open(PATIENT)) {
+            assertThat(outcomeOf(inBackground(() -> target.get("a")))).isNull();
+        } finally {
+            library.detachAppender(log);
+            library.setLevel(before);
+        }
+
+        assertThat(log.list)
+                .isNotEmpty()
+                .map(ILoggingEvent::getFormattedMessage)
+                .allSatisfy(line -> assertThat(line).doesNotContain("Signature=", "ACCESS", "private content"));
     }
 
     @Test

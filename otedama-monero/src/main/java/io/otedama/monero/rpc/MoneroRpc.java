@@ -89,6 +89,7 @@ public final class MoneroRpc implements AutoCloseable {
         this.base = URI.create(url.getScheme() + "://" + name + "/");
         this.http = HttpClients.custom()
                 .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
+                        .setConnectionFactory(UnloggedConnection::new)
                         .setDefaultConnectionConfig(ConnectionConfig.custom()
                                 .setConnectTimeout(CONNECT_TIMEOUT)
                                 .setSocketTimeout(Timeout.of(timeout))
