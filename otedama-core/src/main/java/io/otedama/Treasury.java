@@ -2,6 +2,7 @@ package io.otedama;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Callbacks;
 import io.otedama.operator.AcceptRegionLossAction;
 import io.otedama.operator.AccountPayoutQuery;
 import io.otedama.operator.AssignmentAction;
@@ -36,12 +37,12 @@ public final class Treasury {
 
     /** Reads the ledger and asks the wallet, without blocking. A wallet that does not respond in 3 seconds is left out. */
     public CompletableFuture<Finances> finances() {
-        return ledger.finances();
+        return Callbacks.detached(ledger.finances());
     }
 
     /** Returns the base units of the fees that can be withdrawn and leave enough for the next payouts' fees, without blocking. */
     public CompletableFuture<Long> withdrawable() {
-        return ledger.withdrawable();
+        return Callbacks.detached(ledger.withdrawable());
     }
 
     /**
@@ -103,7 +104,7 @@ public final class Treasury {
     /** Returns the state of the restore from an old copy that has not been closed yet, if any, without blocking. */
     @Internal
     public CompletableFuture<Optional<OpenRestore>> openRestore() {
-        return ledger.openRestore();
+        return Callbacks.detached(ledger.openRestore());
     }
 
     /**
@@ -157,7 +158,7 @@ public final class Treasury {
 
     /** Returns what upstream pools have paid and what they have yet to pay for, without blocking. */
     public CompletableFuture<EarningsReport> earnings() {
-        return ledger.earnings();
+        return Callbacks.detached(ledger.earnings());
     }
 
     /** Returns what {@link #assign} would do, and writes nothing. */

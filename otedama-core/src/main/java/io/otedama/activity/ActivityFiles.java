@@ -4,12 +4,10 @@ import io.otedama.internal.Directories;
 import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -74,8 +72,9 @@ public final class ActivityFiles implements Segments {
 
     /** Writes a piece to its place, where the segment may have it already. */
     public void restore(Piece piece) throws IOException {
-        try (FileChannel file = open(piece.start.segment())) {
-            write(file, piece.bytes, Math.min(piece.start.offset(), file.size()));
+        try (RandomAccessFile file = open(piece.start.segment())) {
+            file.seek(Math.min(piece.start.offset(), file.length()));
+            file.write(piece.bytes);
         }
     }
 
@@ -109,27 +108,22 @@ public final class ActivityFiles implements Segments {
 
     @Override
     public long append(long number, byte[] line, boolean fsync) throws IOException {
-        try (FileChannel file = open(number)) {
-            long offset = file.size();
-            ByteBuffer last = ByteBuffer.allocate(1);
-            if (offset > 0 && file.read(last, offset - 1) == 1 && last.get(0) != '\n') {
-                write(file, new byte[] {'\n'}, offset++); // A crash or a full disk has torn the last line.
+        try (RandomAccessFile file = open(number)) {
+            file.seek(Math.max(0, file.length() - 1));
+            if (file.length() > 0 && file.read() != '\n') {
+                file.write('\n'); // A crash or a full disk has torn the last line.
             }
-            write(file, line, offset);
+            long offset = file.getFilePointer();
+            file.write(line);
             if (fsync) {
-                file.force(false);
+                file.getFD().sync();
             }
             return offset;
         }
     }
 
-    private static void write(FileChannel file, byte[] bytes, long offset) throws IOException {
-        for (ByteBuffer buffer = ByteBuffer.wrap(bytes); buffer.hasRemaining(); ) {
-            file.write(buffer, offset + buffer.position());
-        }
-    }
-
-    private FileChannel open(long number) throws IOException {
+    /** An interrupt of the caller, which may be an application's thread, would close a channel in mid-write. */
+    private RandomAccessFile open(long number) throws IOException {
         Path file = fileOf(number);
         if (Files.notExists(directory)) {
             giveToPoolUser(Files.createDirectories(directory, WholeFile.ownerOnlyDirectory(directory)));
@@ -139,7 +133,7 @@ public final class ActivityFiles implements Segments {
             giveToPoolUser(Files.createFile(file, WholeFile.ownerOnly(file)));
             WholeFile.fsyncDirectory(directory);
         }
-        return FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        return new RandomAccessFile(file.toFile(), "rw");
     }
 
     /** A command that runs as root must not leave files that the pool can neither write nor back up. */

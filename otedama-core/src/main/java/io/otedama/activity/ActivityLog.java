@@ -2,6 +2,7 @@ package io.otedama.activity;
 
 import io.otedama.activity.ActivityEntry.Outcome;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Interrupts;
 import io.otedama.internal.Log;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
@@ -86,7 +87,7 @@ public final class ActivityLog {
         return () -> within(scope, work);
     }
 
-    /** Records a change, and makes it. */
+    /** Records a change, and makes it. An interrupt is {@linkplain Interrupts#defer deferred} until it has ended. */
     public <T> T record(Change change, Supplier<T> work) {
         return record(change, work, result -> "");
     }
@@ -95,7 +96,7 @@ public final class ActivityLog {
     public <T> T record(Change change, Supplier<T> work, Function<T, String> note) {
         Scope scope = scope();
         Recording recording = scope.log.begin(scope.actor, change);
-        T result = recording.make(work);
+        T result = Interrupts.defer(() -> recording.make(work));
         recording.end(Outcome.DONE, note.apply(result));
         return result;
     }
@@ -224,6 +225,10 @@ public final class ActivityLog {
 
     /** Returns null if the line could not be written. */
     private @Nullable Position append(byte[] line, boolean fsync) {
+        return Interrupts.<@Nullable Position>defer(() -> write(line, fsync));
+    }
+
+    private @Nullable Position write(byte[] line, boolean fsync) {
         Segments store = Objects.requireNonNull(segments);
         synchronized (LOCK) {
             try {

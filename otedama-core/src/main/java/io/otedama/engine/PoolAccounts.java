@@ -5,6 +5,7 @@ import io.otedama.accounting.Customers;
 import io.otedama.activity.ActivityLog;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Callbacks;
 import io.otedama.internal.PoolClosedException;
 import io.otedama.internal.Threads;
 import io.otedama.operator.AccountOutcome;
@@ -98,25 +99,15 @@ public final class PoolAccounts implements AutoCloseable {
             return CompletableFuture.failedFuture(new PoolClosedException());
         }
         try {
-            return CompletableFuture.supplyAsync(activity.carry(() -> runUnlessClosed(change)), executor)
-                    .thenCompose(this::awayFromBackupThread);
+            return Callbacks.detached(
+                    CompletableFuture.supplyAsync(activity.carry(() -> runUnlessClosed(change)), executor)
+                            .thenCompose(backedUp -> backedUp));
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(
                     isClosed
                             ? stopped()
                             : new PoolException(MAX_WAITING + " account changes are waiting. Repeat this one later"));
         }
-    }
-
-    /** An application's callbacks must not delay the uploads. While the pool stops, they may. */
-    private <R> CompletableFuture<R> awayFromBackupThread(CompletableFuture<R> backedUp) {
-        return backedUp.isDone()
-                ? backedUp
-                : backedUp.whenCompleteAsync((report, failure) -> {}, callback -> {
-                    if (!Threads.offer(executor, callback)) {
-                        callback.run();
-                    }
-                });
     }
 
     private <R> R runUnlessClosed(Supplier<R> change) {

@@ -4,7 +4,6 @@ import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,7 @@ public final class FutureResults {
      */
     public static <T extends @Nullable Object> T await(Future<T> future, long timeoutMillis, String timeoutMessage) {
         try {
-            return future.get(timeoutMillis, TimeUnit.MILLISECONDS);
+            return Interrupts.get(future, timeoutMillis);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof PoolClosedException closed) {
                 throw closed;

@@ -8,6 +8,7 @@ import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Actor;
 import io.otedama.activity.Change;
 import io.otedama.funds.Withdrawable;
+import io.otedama.internal.Interrupts;
 import io.otedama.internal.Timeouts;
 import io.otedama.operation.Operation;
 import io.otedama.payment.PayoutHolds;
@@ -49,9 +50,11 @@ public final class OperatorLedger {
      * @throws io.otedama.error.BackupPendingException if the continuous backup does not confirm that in time
      */
     public <R> R apply(OperatorAction<R> action) {
-        R report = write(action);
-        awaitBackup();
-        return report;
+        return Interrupts.defer(() -> {
+            R report = write(action);
+            awaitBackup();
+            return report;
+        });
     }
 
     /** Like {@link #apply}, but does not block on the backup, so that the next action need not wait behind this one. */

@@ -52,7 +52,7 @@ final class OperatorHold {
         if (ledger.query(Accounting::tracksFunds)) {
             ledger.writeDurably(
                     PaymentNoteRecord.payoutsHeld(ledger.clock().epochMillis(), pause.encode()),
-                    "the hold, which therefore ends with the next restart");
+                    "the hold, which in that case ends with the next restart");
             unsaved = Optional.empty();
         }
     }

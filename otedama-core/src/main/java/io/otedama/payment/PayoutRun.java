@@ -10,6 +10,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Callbacks;
 import io.otedama.internal.Ownership;
 import io.otedama.internal.PoolClosedException;
 import io.otedama.internal.Threads;
@@ -326,12 +327,12 @@ public final class PayoutRun implements PoolComponent {
      * @return a future that also fails if the wallet does
      */
     public CompletableFuture<Long> spendable() {
-        return spendable.get();
+        return Callbacks.detached(spendable.get());
     }
 
     /** Like {@link #spendable()}, but includes change that cannot be spent yet; see {@link Wallet#funds}. */
     public CompletableFuture<Long> funds() {
-        return funds.get();
+        return Callbacks.detached(funds.get());
     }
 
     /** Runs a task that needs the wallet on the payment thread. It does not start a round. */
@@ -357,7 +358,7 @@ public final class PayoutRun implements PoolComponent {
      * @return the status after the round
      */
     public CompletableFuture<PayoutStatus> runNow() {
-        return activity.recordAsync(change(Operation.PAYOUT_MAKE_DUE, ""), () -> submitWithRound(rounds::makeDue));
+        return recorded(change(Operation.PAYOUT_MAKE_DUE, ""), () -> submitWithRound(rounds::makeDue));
     }
 
     /**
@@ -366,7 +367,7 @@ public final class PayoutRun implements PoolComponent {
      * @return the status after the round
      */
     public CompletableFuture<PayoutStatus> refresh() {
-        return submitWithRound(() -> {});
+        return Callbacks.detached(submitWithRound(() -> {}));
     }
 
     /**
@@ -376,7 +377,7 @@ public final class PayoutRun implements PoolComponent {
      * @return the status after the round
      */
     public CompletableFuture<PayoutStatus> approve() {
-        return activity.recordAsync(change(Operation.PAYOUT_APPROVE, ""), () -> submitWithRound(rounds::approve));
+        return recorded(change(Operation.PAYOUT_APPROVE, ""), () -> submitWithRound(rounds::approve));
     }
 
     /**
@@ -394,7 +395,7 @@ public final class PayoutRun implements PoolComponent {
      * writes nothing, locks no UTXO and signs nothing.
      */
     public CompletableFuture<PayoutPreview> preview() {
-        return request(this::makePreview);
+        return Callbacks.detached(request(this::makePreview));
     }
 
     PayoutPreview makePreview() {
@@ -422,7 +423,7 @@ public final class PayoutRun implements PoolComponent {
      */
     public CompletableFuture<PayoutStatus> approve(String previewId, Excess excess) {
         Objects.requireNonNull(excess, "excess");
-        return activity.recordAsync(
+        return recorded(
                 change(Operation.PAYOUT_APPROVE_PREVIEW, "preview=" + previewId + ", excess=" + excess),
                 () -> request(() -> roundWithApproval(previewId, excess)));
     }
@@ -483,7 +484,7 @@ public final class PayoutRun implements PoolComponent {
      *     pending
      */
     public CompletableFuture<PayoutStatus> raise(long paymentId) {
-        return activity.recordAsync(
+        return recorded(
                 change(Operation.PAYOUT_RAISE, "payment=" + paymentId),
                 () -> submitWithRound(() -> settlement.bumpFee(paymentId)));
     }
@@ -512,8 +513,7 @@ public final class PayoutRun implements PoolComponent {
             holdIfDoubledSince(doubled);
             awaitBackup();
         };
-        return activity.recordAsync(
-                change(Operation.PAYOUT_CANCEL, "payment=" + paymentId), () -> submitWithRound(cancel));
+        return recorded(change(Operation.PAYOUT_CANCEL, "payment=" + paymentId), () -> submitWithRound(cancel));
     }
 
     /** Returns what {@link #cancel} would return to the balances, or fails as that would. Changes nothing. */
@@ -544,7 +544,7 @@ public final class PayoutRun implements PoolComponent {
      */
     @Internal
     public CompletableFuture<PayoutStatus> bookSends(List<Hash256> transactions, List<Charge> charges) {
-        return activity.recordAsync(
+        return recorded(
                 change(
                         Operation.PAYOUT_BOOK,
                         new Details()
@@ -581,7 +581,7 @@ public final class PayoutRun implements PoolComponent {
      *     lost blocks are waiting
      */
     public CompletableFuture<PayoutStatus> ignoreSends(List<Hash256> transactions, String reason) {
-        return activity.recordAsync(
+        return recorded(
                 change(
                         Operation.PAYOUT_IGNORE,
                         new Details()
@@ -632,6 +632,10 @@ public final class PayoutRun implements PoolComponent {
         if (!before.entrySet().containsAll(doubledCredits().entrySet())) {
             var unused = rounds.operatorHold().place(SafetyHold.CREDITS_DOUBLED);
         }
+    }
+
+    private <T> CompletableFuture<T> recorded(Change change, Supplier<CompletableFuture<T>> request) {
+        return Callbacks.detached(activity.recordAsync(change, request));
     }
 
     private Change change(Operation operation, String details) {

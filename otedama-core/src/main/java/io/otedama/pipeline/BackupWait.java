@@ -3,6 +3,7 @@ package io.otedama.pipeline;
 import io.otedama.annotation.Internal;
 import io.otedama.error.BackupPendingException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Interrupts;
 import io.otedama.internal.Timeouts;
 import io.otedama.spi.JournalBackup;
 import io.otedama.spi.JournalSource;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 
 /** Waits, for a limited time, until the continuous backup has everything that a journal has made durable. */
 @Internal
@@ -67,9 +69,11 @@ public final class BackupWait {
     /** Like {@link #await(JournalSource, String)}, for a caller that can wait longer than a request. */
     public static void await(JournalSource journal, String outcome, Duration timeout) {
         try {
-            request(journal.backup(), outcome, timeout).get();
+            Interrupts.get(request(journal.backup(), outcome, timeout), Long.MAX_VALUE); // The request has the timeout.
         } catch (ExecutionException e) {
             throw e.getCause() instanceof PoolException pending ? pending : new BackupPendingException(outcome, e);
+        } catch (TimeoutException e) {
+            throw new BackupPendingException(outcome, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BackupPendingException(outcome + ": the wait was interrupted", e);

@@ -11,6 +11,7 @@ import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.ComputedMap;
 import io.otedama.internal.FutureResults;
+import io.otedama.internal.Interrupts;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Log;
 import io.otedama.ledger.AccountTable;
@@ -38,7 +39,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -143,7 +143,7 @@ public final class PaymentLedger {
 
     public WriteResult await(CompletableFuture<Long> write) {
         try {
-            write.get(timeoutMs, TimeUnit.MILLISECONDS);
+            Interrupts.get(write, timeoutMs);
             return WriteResult.DURABLE;
         } catch (ExecutionException e) {
             return e.getCause() instanceof JournalException ? WriteResult.REFUSED : WriteResult.UNKNOWN;
@@ -162,8 +162,10 @@ public final class PaymentLedger {
      * @throws JournalException if it may not have been stored
      */
     public void writeDurably(RecordView record, String description) {
-        if (publish(record) != WriteResult.DURABLE) {
-            throw new JournalException("the journal did not store " + description + "; check the journal's health");
+        WriteResult result = publish(record);
+        if (result != WriteResult.DURABLE) {
+            String outcome = result == WriteResult.REFUSED ? "did not store " : "may not have stored ";
+            throw new JournalException("the journal " + outcome + description + "; check the journal's health");
         }
     }
 

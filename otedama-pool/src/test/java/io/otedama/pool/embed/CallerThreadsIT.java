@@ -1,0 +1,155 @@
+package io.otedama.pool.embed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.Treasury;
+import io.otedama.account.Account;
+import io.otedama.internal.Threads;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.testkit.Tags;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An application's threads may be interrupted, and its callbacks may call the pool and wait. */
+@Tag(Tags.SLOW)
+class CallerThreadsIT {
+    private static final int CALLS = 20;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    @TempDir
+    Path data;
+
+    private RegtestServer node;
+    private Otedama pool;
+
+    @BeforeEach
+    void start() {
+        node = RegtestServer.start(RegtestChain.builder().build());
+        pool = Otedama.builder()
+                .node(node.url())
+                .wallet(node.url())
+                .address(node.newWalletAddress())
+                .payout("pplns")
+                .listen("127.0.0.1:0")
+                .noDashboard()
+                .data(data)
+                .start();
+    }
+
+    @AfterEach
+    void stop() {
+        pool.close();
+        node.close();
+    }
+
+    @Test
+    void anInterruptedCallerGetsTheTrueResultAndAnActivityEntry() throws IOException {
+        for (int i = 0; i < CALLS; i++) {
+            interrupted(() -> pool.payouts().hold("audit"));
+            assertThat(pool.payouts().isHeldByOperator()).isTrue();
+            interrupted(pool.payouts()::release);
+            assertThat(pool.payouts().isHeldByOperator()).isFalse();
+
+            interrupted(() -> assertThat(treasury().holdPayouts("audit")).isFalse());
+            interrupted(() -> assertThat(treasury().releasePayouts()).isTrue());
+        }
+
+        assertThat(activity())
+                .filteredOn(line -> line.contains("Resume payouts"))
+                .hasSize(2 * CALLS);
+    }
+
+    @Test
+    void anInterruptDuringTheCallChangesNothingAboutIt() throws Exception {
+        Thread caller = Thread.currentThread();
+        CompletableFuture<Void> finished = new CompletableFuture<>();
+        Thread canceller = new Thread(() -> {
+            while (!finished.isDone()) {
+                caller.interrupt();
+                LockSupport.parkNanos(200_000);
+            }
+        });
+        pool.payouts().release(); // Creates the activity log's file.
+        canceller.start();
+        try {
+            for (int i = 0; i < CALLS; i++) {
+                pool.payouts().hold("audit");
+                pool.payouts().release();
+            }
+        } finally {
+            finished.complete(null);
+            Threads.joinUninterruptibly(canceller);
+            Thread.interrupted();
+        }
+
+        assertThat(activity())
+                .filteredOn(line -> line.contains("Resume payouts"))
+                .hasSize(CALLS + 1);
+    }
+
+    private Treasury treasury() {
+        return pool.pool().coins().get(0).treasury();
+    }
+
+    private static void interrupted(Runnable call) {
+        Thread.currentThread().interrupt();
+        try {
+            call.run();
+        } finally {
+            assertThat(Thread.interrupted()).as("the interrupt is kept").isTrue();
+        }
+    }
+
+    private List<String> activity() throws IOException {
+        List<String> lines = new ArrayList<>();
+        try (Stream<Path> files = Files.list(data.resolve("activity"))) {
+            for (Path file : files.toList()) {
+                lines.addAll(Files.readAllLines(file));
+            }
+        }
+        return lines;
+    }
+
+    @Test
+    void aCallbackOfAnAccountChangeCanWaitForAnother() {
+        AtomicInteger names = new AtomicInteger();
+        assertCanWaitForItself(() -> pool.accounts().put(Account.named("customer" + names.incrementAndGet())));
+    }
+
+    @Test
+    void aCallbackOfThePayoutsCanWaitForThem() {
+        assertCanWaitForItself(pool.payouts()::runNow);
+        assertCanWaitForItself(pool.payouts()::refresh);
+        assertCanWaitForItself(pool.payouts()::spendable);
+    }
+
+    @Test
+    void aCallbackOfTheTreasuryCanWaitForTheLedger() {
+        assertCanWaitForItself(treasury()::withdrawable);
+        assertCanWaitForItself(treasury()::finances);
+        assertCanWaitForItself(treasury()::earnings);
+    }
+
+    /** Repeats, because a callback that is added after the completion runs on the caller's thread. */
+    private static void assertCanWaitForItself(Supplier<CompletableFuture<?>> call) {
+        for (int i = 0; i < CALLS; i++) {
+            assertThat(call.get().thenRun(() -> assertThat(call.get()).succeedsWithin(PATIENCE)))
+                    .succeedsWithin(PATIENCE.multipliedBy(2));
+        }
+    }
+}
