@@ -8,6 +8,7 @@ import io.otedama.account.RegisteredAccount;
 import io.otedama.account.Settlement;
 import io.otedama.annotation.Internal;
 import io.otedama.engine.PoolAccounts;
+import io.otedama.error.StaleVersionException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.operator.ApproveAddressAction;
 import io.otedama.operator.LinkKind;
@@ -23,19 +24,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.UnaryOperator;
 
 /**
  * The customer accounts of a running pool. Thread-safe.
  *
  * <pre>{@code
- * Account alice = pool.accounts().put(Account.named("alice")
- *         .withFee(350)
- *         .withPayout("BTC", Payout.to(hers, 9000).and(hosts, 1000))).join();
+ * Account alice = pool.accounts().update("alice", account -> account
+ *         .withFeePercent(3.5)
+ *         .withPayout("BTC", Payout.to(hers, 9000).and(hosts, 1000)));
  * }</pre>
  *
  * <p>Reads are served from memory. Changes are applied in the order of the calls, and their futures complete once the
- * change is durable and in effect. They complete on the thread that applies changes, so do not wait for another change
- * in a dependent stage. A future fails with a {@link io.otedama.error.ConfigurationException} for invalid input, with a
+ * change is durable and in effect. Each completes on a thread of its own, so a dependent stage may wait for another
+ * change, and the stages of different changes may run concurrently. A future fails with a {@link io.otedama.error.ConfigurationException} for invalid input, with a
  * {@link io.otedama.error.StaleVersionException} for an outdated version, and otherwise with a {@link
  * io.otedama.error.PoolException} that gives the reason and the remedy.
  *
@@ -89,6 +92,35 @@ public final class Accounts {
         return registered(name)
                 .map(account -> account.pendingChanges(accounts.clock().epochMillis()))
                 .orElse(Map.of());
+    }
+
+    /**
+     * Changes an account, or creates it, and blocks until that is durable. An interrupt does not end the wait, and stays set.
+     * If the account already has these settings, nothing is written, so a program can make this call at every start.
+     *
+     * @param change gets the stored account, or {@link Account#named} if there is none. It runs on the caller's thread, and
+     *     again if someone else has changed the account meanwhile
+     * @return the stored account
+     * @throws IllegalArgumentException if the change returns an account with another name
+     * @throws io.otedama.error.PoolException for the reasons for which {@link #put} fails, except an outdated version
+     */
+    public Account update(String name, UnaryOperator<Account> change) {
+        Account current = find(name).orElseGet(() -> Account.named(name));
+        while (true) {
+            Account changed = change.apply(current);
+            if (!changed.name().equals(current.name())) {
+                throw new IllegalArgumentException("the change of " + name + " returned the account " + changed.name());
+            }
+            try {
+                return put(changed.withVersion(current.version())).join();
+            } catch (CompletionException e) {
+                Account newer = find(name).orElse(current);
+                if (!(e.getCause() instanceof StaleVersionException) || newer.version() == current.version()) {
+                    throw e.getCause() instanceof RuntimeException cause ? cause : e;
+                }
+                current = newer;
+            }
+        }
     }
 
     /**

@@ -84,6 +84,33 @@ class AccountsTest {
     }
 
     @Test
+    void updateCreatesAnAccountAndRepeatsItsChangeOnANewerVersion() {
+        Account created = rig.accounts().update("alice", alice -> alice.withFeePercent(3.5));
+        assertThat(created.feeBasisPoints()).isEqualTo(350);
+        assertThat(rig.accounts().update("alice", alice -> alice.withFeePercent(3.5)))
+                .isEqualTo(created);
+
+        Account updated = rig.accounts().update("alice", alice -> {
+            if (alice.equals(created)) {
+                rig.put(alice.withHeld(true));
+            }
+            return alice.withSchedule(Schedule.WEEKLY);
+        });
+
+        assertThat(updated)
+                .isEqualTo(created.withHeld(true).withSchedule(Schedule.WEEKLY).withVersion(created.version() + 2));
+    }
+
+    @Test
+    void updateThrowsTheReasonItselfAndKeepsTheName() {
+        assertThatThrownBy(() -> rig.accounts().update("alice", alice -> alice.withPayout(BTC, Payout.to(MAINNET))))
+                .isInstanceOf(ConfigurationException.class);
+        assertThatThrownBy(() -> rig.accounts().update("alice", alice -> Account.named("bob")))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThat(rig.accounts().count()).isZero();
+    }
+
+    @Test
     void invalidInputNamesItsFieldAndWritesNothing() {
         String payTo = "payouts." + BTC + ".payTo";
         Payout tooMany = Payout.NONE;

@@ -1,5 +1,6 @@
 package io.otedama.account;
 
+import io.otedama.internal.Percent;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -60,7 +61,16 @@ public record Account(
         return new Account(name, replaced, feeBasisPoints, payouts, schedule, held, closed);
     }
 
-    /** Returns a copy with its own fee, in hundredths of a percent. */
+    /**
+     * Returns a copy with its own fee, such as {@code 3.5} for 3.5 %.
+     *
+     * @throws IllegalArgumentException unless it is from 0 to 100, with at most two decimals
+     */
+    public Account withFeePercent(double percent) {
+        return withFee(Percent.toBasisPoints(percent));
+    }
+
+    /** Like {@link #withFeePercent}, in basis points: 100 is 1 %. */
     public Account withFee(int basisPoints) {
         return new Account(name, version, basisPoints, payouts, schedule, held, closed);
     }

@@ -15,7 +15,7 @@ package io.otedama.payout;
  *         return SlidingWindow.byTime(context, Duration.ofHours(1));
  *     }
  * };
- * Otedama.builder().payoutScheme(lastHour).payout(PayoutTerms.of("last-hour").withFee(100));
+ * Otedama.builder().payoutScheme(lastHour).payout(PayoutTerms.of("last-hour").withFeePercent(1));
  * }</pre>
  */
 public interface PayoutScheme {

@@ -5,6 +5,7 @@ import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.ExplicitValues;
+import io.otedama.internal.Percent;
 import io.otedama.internal.Providers;
 import java.math.BigDecimal;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A payout scheme with its parameters, fee and donation, as the operator configured it.
  *
  * <pre>{@code
- * Otedama.builder().payout(PayoutTerms.pplns().withWindow(2).withFee(100)); // "pplns:window=2,fee=1%"
+ * Otedama.builder().payout(PayoutTerms.pplns().withWindow(2).withFeePercent(1)); // "pplns:window=2,fee=1%"
  * }</pre>
  *
  * <p>Each {@code with} method sets one key of the {@linkplain #parse text form}. The pool's builder rejects a value that is out
@@ -91,7 +92,16 @@ public record PayoutTerms(
         return of("fpps");
     }
 
-    /** Returns a copy with this pool fee, in hundredths of a percent. */
+    /**
+     * Returns a copy with this pool fee, such as {@code 1.5} for 1.5 %.
+     *
+     * @throws IllegalArgumentException unless it is from 0 to 100, with at most two decimals
+     */
+    public PayoutTerms withFeePercent(double percent) {
+        return withFee(Percent.toBasisPoints(percent));
+    }
+
+    /** Like {@link #withFeePercent}, in basis points: 100 is 1 %. */
     public PayoutTerms withFee(int basisPoints) {
         PayoutTerms copy = new PayoutTerms(scheme, parameters, basisPoints, donationBasisPoints, donationAccount);
         return ExplicitValues.derived(this, copy, List.of("feeBasisPoints"));

@@ -1,6 +1,7 @@
 package io.otedama.payout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.otedama.error.ConfigProblem;
@@ -10,6 +11,18 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PayoutTermsTest {
+    @Test
+    void aFeeInPercentIsExactOrRejected() {
+        for (int basisPoints = 0; basisPoints <= PayoutTerms.ALL_BASIS_POINTS; basisPoints++) {
+            assertThat(PayoutTerms.prop().withFeePercent(basisPoints / 100.0).feeBasisPoints())
+                    .isEqualTo(basisPoints);
+        }
+        for (double percent : new double[] {0.005, -1, 100.01, Double.NaN}) {
+            assertThatThrownBy(() -> PayoutTerms.prop().withFeePercent(percent))
+                    .isInstanceOf(IllegalArgumentException.class);
+        }
+    }
+
     private static List<String> problemKeys(String text) {
         ConfigurationException error =
                 catchThrowableOfType(ConfigurationException.class, () -> PayoutTerms.parse(text));
