@@ -82,6 +82,7 @@ class ModuleArchitectureTest {
             "io.otedama.s3",
             "io.otedama.signer",
             "io.otedama.signer.policy",
+            "io.otedama.storage",
             "io.otedama.storage.backup",
             "io.otedama.storage.chronicle",
             "io.otedama.storage.guard",

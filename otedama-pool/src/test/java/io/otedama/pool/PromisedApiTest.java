@@ -83,6 +83,7 @@ class PromisedApiTest {
                 "io.otedama.node.wallet"),
         STORAGE(
                 FileJournal.class,
+                "io.otedama.storage",
                 "io.otedama.storage.backup",
                 "io.otedama.storage.chronicle",
                 "io.otedama.storage.guard",

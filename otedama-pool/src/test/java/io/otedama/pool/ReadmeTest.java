@@ -28,6 +28,12 @@ class ReadmeTest {
         assertThat(Files.readAllLines(Path.of("../docs/reference/engine.md"))).containsSequence(tagged(SOURCE));
     }
 
+    @Test
+    void assemblyPageMatchesTheTestedExample() throws IOException {
+        assertThat(Files.readAllLines(Path.of("../docs/library/assembly.md")))
+                .containsSequence(tagged(SOURCE.resolveSibling("AssembledPool.java")));
+    }
+
     private static List<String> tagged(Path source) throws IOException {
         return between(Files.readAllLines(source), "// tag::embed[]", "// end::embed[]");
     }

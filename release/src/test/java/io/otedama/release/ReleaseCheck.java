@@ -123,6 +123,7 @@ class ReleaseCheck {
         Pom sample = Modules.named("plain-java");
         Path copy = Folders.copyProject(sample, outside);
         Files.delete(copy.resolve("src/main/java/io/otedama/examples/CompletePool.java"));
+        Files.delete(copy.resolve("src/main/java/io/otedama/examples/AssembledPool.java"));
         Path test = copy.resolve("src/test/java/io/otedama/examples/ListenerTest.java");
         String onBareEngine = Files.readString(test)
                 .replace("import io.otedama.pool.embed.Otedama;", "")

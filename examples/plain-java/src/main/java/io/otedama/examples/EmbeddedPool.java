@@ -7,7 +7,7 @@ import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import java.net.InetSocketAddress;
 
-/** A pool in your own application: node URL, payout address and port are all it needs. */
+/** A pool in your own application: node URL, payout address and port are all it needs. It has no dashboard. */
 public final class EmbeddedPool {
     public static void main(String[] args) {
         StratumServer stratum = new StratumServer(StratumConfig.builder()
