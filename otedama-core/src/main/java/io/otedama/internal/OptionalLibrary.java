@@ -33,6 +33,7 @@ public enum OptionalLibrary {
             "the federation module",
             module("otedama-p2p", "io.otedama.p2p.FederationBuilder", Artifact.BOUNCY_CASTLE_CLASS)),
     MONERO("the Monero module", module("otedama-monero", "io.otedama.monero.MoneroFamily")),
+    REGTEST("the simulated chain", module("otedama-regtest", "io.otedama.node.regtest.RegtestChain")),
     S3("the S3 adapter", module("otedama-s3", "io.otedama.s3.S3Target")),
     KAFKA(
             "the Kafka adapter",
@@ -148,6 +149,7 @@ public enum OptionalLibrary {
             case KAFKA -> List.of(MinimumVersion.KAFKA);
             case SQLITE -> List.of(MinimumVersion.SQLITE, MinimumVersion.CAFFEINE);
             case POSTGRESQL -> List.of(MinimumVersion.POSTGRESQL, MinimumVersion.HIKARI, MinimumVersion.CAFFEINE);
+            case REGTEST -> List.of();
             case ZMQ -> List.of(MinimumVersion.JEROMQ);
             case YAML -> List.of(MinimumVersion.SNAKEYAML);
             case MAIL -> List.of(MinimumVersion.MAIL);

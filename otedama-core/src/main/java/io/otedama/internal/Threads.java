@@ -56,7 +56,7 @@ public final class Threads {
     }
 
     /** Like {@link #scheduler}, but needs no shutdown: its thread exits after one idle second. */
-    static ScheduledExecutorService timer(String name) {
+    static ScheduledThreadPoolExecutor timer(String name) {
         ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, expendables(name));
         timer.setKeepAliveTime(1, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);

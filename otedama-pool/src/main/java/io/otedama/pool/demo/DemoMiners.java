@@ -34,7 +34,7 @@ final class DemoMiners implements AutoCloseable {
                 algorithm,
                 settings,
                 ticker,
-                reachable(server.localAddress()),
+                SimulatedNode.reachable(server.localAddress()),
                 settings.pool().sv2() == null ? null : server);
     }
 
@@ -55,7 +55,7 @@ final class DemoMiners implements AutoCloseable {
             user += ticker.isEmpty() ? "" : "." + ticker + "=" + account;
             if (i % 2 == 0 && v2 != null) {
                 Sv2ClientBuilder standard = Sv2Client.builder()
-                        .server(reachable(v2.sv2Address()))
+                        .server(SimulatedNode.reachable(v2.sv2Address()))
                         .authority(v2.authorityKey())
                         .user(user);
                 clients.add((i % 4 == 0 ? standard.extended(EXTRANONCE_BYTES) : standard).build());
@@ -68,11 +68,6 @@ final class DemoMiners implements AutoCloseable {
             }
         }
         clients.forEach(client -> miners.add(CpuMiner.builder(client, algorithm).build()));
-    }
-
-    /** Returns an address to connect to: loopback if the server listens on all interfaces. */
-    private static InetSocketAddress reachable(InetSocketAddress bound) {
-        return bound.getAddress().isAnyLocalAddress() ? new InetSocketAddress("127.0.0.1", bound.getPort()) : bound;
     }
 
     /**

@@ -19,6 +19,8 @@ import io.otedama.internal.Log;
 import io.otedama.internal.OptionalLibrary;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.ThreadLabel;
+import io.otedama.internal.Threads;
+import io.otedama.internal.Timeouts;
 import io.otedama.ledger.LedgerPosition;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payout.PayoutSchemes;
@@ -26,6 +28,7 @@ import io.otedama.pool.PoolLife;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.demo.SimulatedNode;
 import io.otedama.pool.run.HostStatus;
 import io.otedama.pool.run.PoolRun;
 import io.otedama.pool.settings.DataDirectory;
@@ -107,6 +110,9 @@ import org.jspecify.annotations.Nullable;
 public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     private static final Log LOG = Log.of(Otedama.class);
 
+    /** Bounded, because the pool's thread ends with the application's callbacks on {@link #termination()}. */
+    private static final long THREAD_EXIT_WAIT_MS = 1_000;
+
     private final StopSignal stop = new StopSignal();
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<PoolState> termination = new CompletableFuture<>();
@@ -116,10 +122,12 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     private final PoolSettings settings;
     private final PoolLife lifecycle;
     private final PayoutSchemes.Registration schemes;
+    private final @Nullable SimulatedNode simulation;
     private volatile @Nullable StatusMetrics failureMetrics;
 
-    Otedama(PoolOptions options, PayoutSchemes.Registration schemes) {
+    Otedama(PoolOptions options, PayoutSchemes.Registration schemes, @Nullable SimulatedNode simulation) {
         this.schemes = schemes;
+        this.simulation = simulation;
         settings = label.call(options::loadAndRequireLibraries);
         lifecycle = label.call(() -> new PoolLife(settings, options, CommandOutput.NONE, stop));
         thread.setDaemon(false);
@@ -235,8 +243,7 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
         PoolState finalState = PoolState.FAILED;
         Throwable reason = new PoolException("the pool was closed while it started");
         try {
-            finalState =
-                    lifecycle.run(() -> started.complete(null)) == ExitCode.OK ? PoolState.STOPPED : PoolState.FAILED;
+            finalState = lifecycle.run(this::onStarted) == ExitCode.OK ? PoolState.STOPPED : PoolState.FAILED;
         } catch (InterruptedException | RuntimeException | Error e) {
             reason = e;
             if (started.isDone()) {
@@ -250,6 +257,13 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
         started.completeExceptionally(reason);
     }
 
+    private void onStarted() {
+        if (simulation != null) {
+            simulation.startMiners(stratumAddress(), accounts());
+        }
+        started.complete(null);
+    }
+
     /** The application outlives a failed pool, and no alert fires on a series that has vanished. */
     private void exportFailure(StatusMetrics metrics) {
         failureMetrics = metrics;
@@ -261,6 +275,8 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * waiting for termination can reuse them immediately.
      */
     private void terminate(PoolState finalState) {
+        SafeClose.close(simulation);
+        Timeouts.finish(label);
         schemes.close();
         termination.complete(finalState);
     }
@@ -483,18 +499,24 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * {@link #start}.
      *
      * <p>Afterwards {@link #health()} and {@link #termination()} still work, and you can read the accounts and drain
-     * the feeds of the built-in journal. A timer and a few threads of Netty and Stratum V2 may outlive this call by
-     * about a minute. Closing {@link #pool()} also stops the whole pool, whereas closing {@link #payouts()} has no
+     * the feeds of the built-in journal. The pool's threads have ended; Netty's shared {@code
+     * globalEventExecutor} follows a second later. Closing {@link #pool()} also stops the whole pool, whereas closing {@link #payouts()} has no
      * effect.
      */
     @Override
     public void close() {
+        if (simulation != null && started.isDone()) {
+            simulation.stopMiners();
+        }
         stop.request();
         if (!isStartedOrClosed.getAndSet(true)) {
             lifecycle.discard();
             terminate(PoolState.STOPPED);
         }
         termination.join();
+        if (!thread.equals(Thread.currentThread())) {
+            Threads.joinAll(List.of(thread), THREAD_EXIT_WAIT_MS);
+        }
         SafeClose.close(failureMetrics);
     }
 }

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Configures and creates an {@link Otedama} pool. Only {@link #node(String)} is required, and {@link #address}
- * except for solo without a fee. Not thread-safe.
+ * except for solo without a fee; {@link #simulate} stands in for both. Not thread-safe.
  *
  * <p>Each method sets the key of {@code pool.yaml} with the same name, unless its description names another, and
  * overrides the file and the environment. A method that adds to a list replaces the file's list. Strings are taken
@@ -115,6 +115,7 @@ public final class OtedamaBuilder implements PoolLauncher {
     private @Nullable MinerAuthenticator authenticator;
     private @Nullable ErrorHandler errorHandler;
     private @Nullable RegionTransport regionTransport;
+    private @Nullable List<String> simulatedMiners;
     private boolean closeOnShutdown;
 
     OtedamaBuilder(@Nullable Path file, Map<?, ?> baseSettings, Map<String, String> environment) {
@@ -150,6 +151,25 @@ public final class OtedamaBuilder implements PoolLauncher {
     public OtedamaBuilder node(CoinNode custom) {
         node = Objects.requireNonNull(custom, "node");
         settings.remove("nodes");
+        return this;
+    }
+
+    /**
+     * Runs a private Bitcoin chain, a wallet and CPU miners in this JVM, in place of {@link #node(String)}, {@link
+     * #wallet(String)} and {@link #address}. A block is found about every two seconds, matures after one more, and is paid
+     * at once. The simulation fixes the share difficulty and the payment schedule, and ends with the pool. It has no key.
+     *
+     * <p>Each miner logs in with an address of its own and its name as the worker's. If the pool {@linkplain #accounts accepts
+     * names}, it logs in as the account of that name, which is created with such an address unless it exists.
+     *
+     * <p>The pool keeps its files in {@code simulation} under the {@link #data} directory, so a real pool can start there later
+     * with an empty ledger. {@link #build()} rejects a data directory that a real pool has used, and every setting through which
+     * simulated coins could reach something real: a node, wallet, address, upstream, peer, backup, journal or store.
+     *
+     * @param miners a name for each miner; with none, only miners that you connect find blocks
+     */
+    public OtedamaBuilder simulate(String... miners) {
+        simulatedMiners = List.of(miners);
         return this;
     }
 
@@ -384,7 +404,7 @@ public final class OtedamaBuilder implements PoolLauncher {
     }
 
     /**
-     * Sets the payout scheme, such as {@code PayoutTerms.of("pplns").withFee(100)}. If the settings file names the same
+     * Sets the payout scheme, such as {@code PayoutTerms.pplns().withFeePercent(1)}. If the settings file names the same
      * scheme, its parameters, donation and fee apply unless you set them. Terms that were parsed from text set all of
      * them.
      */
@@ -751,11 +771,20 @@ public final class OtedamaBuilder implements PoolLauncher {
 
     private Otedama assemble() {
         PayoutSchemes.Registration registration = PayoutSchemes.register(schemes);
-        Otedama pool = SafeClose.onFailure(registration, () -> new Otedama(options(), registration));
+        Otedama pool = SafeClose.onFailure(registration, () -> open(registration));
         if (closeOnShutdown) {
             ShutdownHook.register(pool);
         }
         return pool;
+    }
+
+    private Otedama open(PayoutSchemes.Registration registration) {
+        if (simulatedMiners == null) {
+            return new Otedama(options(), registration, null);
+        }
+        Simulation simulation = Simulation.open(simulatedMiners, options(), settings, parts());
+        return SafeClose.onFailure(
+                simulation.node(), () -> new Otedama(simulation.options(), registration, simulation.node()));
     }
 
     /**
@@ -798,7 +827,11 @@ public final class OtedamaBuilder implements PoolLauncher {
     PoolOptions options() {
         PluginSettings.HostObjects host =
                 new PluginSettings.HostObjects(authenticator, List.copyOf(listeners), List.copyOf(metrics));
-        CustomParts parts = new CustomParts(
+        return PoolOptions.ofHost(file, baseSettings, environment, host).with(settings, parts());
+    }
+
+    private CustomParts parts() {
+        return new CustomParts(
                 node,
                 wallet,
                 CustomParts.NONE.payments(),
@@ -808,7 +841,6 @@ public final class OtedamaBuilder implements PoolLauncher {
                 regionTransport,
                 new CustomStores(journal, ledgerStore, sessionStore, guardStore),
                 engine.toCustomEngine());
-        return PoolOptions.ofHost(file, baseSettings, environment, host).with(settings, parts);
     }
 
     private OtedamaBuilder add(String key, Object element) {

@@ -217,9 +217,7 @@ public final class PoolOptions extends SharedOptions {
                                 .isPresent()
                 ? config
                 : null;
-        Map<String, Object> document = hosted != null
-                ? FlatSettings.document(hosted, problems)
-                : config == null || unreadFile != null ? new LinkedHashMap<>() : YamlFile.document(config);
+        Map<String, Object> document = unreadFile != null ? new LinkedHashMap<>() : document(problems);
         FileWarnings.warnAboutSecrets(config, document);
         document.putAll(options());
         code.applyTo(document, processVariables, problems);
@@ -247,6 +245,20 @@ public final class PoolOptions extends SharedOptions {
                                 + " not strip quotes in environment files; remove them unless they belong to the value",
                         name));
         return settings;
+    }
+
+    private Map<String, Object> document(Problems problems) {
+        return hosted != null
+                ? FlatSettings.document(hosted, problems)
+                : config == null ? new LinkedHashMap<>() : YamlFile.document(config);
+    }
+
+    /** Returns an application's settings from all sources, as they are written. */
+    public Section unvalidated() {
+        Problems unused = new Problems(this::written);
+        Map<String, Object> document = document(unused);
+        code.applyTo(document, processVariables, unused);
+        return new Section("", document, unused, new EnvironmentText(processVariables::get).with(variables()));
     }
 
     /** Reads the {@link DefaultSettings} if there is no {@code --config}. */
