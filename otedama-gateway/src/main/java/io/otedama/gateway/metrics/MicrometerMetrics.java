@@ -78,6 +78,9 @@ public final class MicrometerMetrics implements MetricsSink {
                 .description(description)
                 .tags(meterName.tags())
                 .register(registry);
+        // OpenTelemetry exports a counter only once it has been used, and an alert on its increase would miss the first
+        // event.
+        counter.increment(0);
         return amount -> {
             if (amount > 0) {
                 counter.increment((double) amount); // The conversion is exact up to 2^53.
