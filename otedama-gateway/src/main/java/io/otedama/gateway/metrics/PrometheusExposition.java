@@ -37,12 +37,15 @@ public final class PrometheusExposition implements AutoCloseable {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final MicrometerMetrics metrics = new MicrometerMetrics(registry, Tags.empty(), false);
-    private final JvmGcMetrics gcMetrics = new JvmGcMetrics();
     private final StatusMetrics status;
     private volatile @Nullable Supplier<PoolHealth> healthSource;
 
+    /** Null until the JVM's metrics are bound. Guarded by this. */
+    private @Nullable JvmGcMetrics gcMetrics;
+
     /**
-     * Creates a registry with the JVM's metrics.
+     * Creates a registry. The JVM's metrics join it at the first {@link #scrape()} or {@link #registry()}, because loading JMX
+     * would slow the start of every pool, scraped or not.
      *
      * @param version the software version, exported as a label
      */
@@ -53,6 +56,13 @@ public final class PrometheusExposition implements AutoCloseable {
                 () -> status(version),
                 (where, error, fatal) -> LOG.warn("Could not export the pool's health as metrics", error));
         status.refresh();
+    }
+
+    private synchronized void bindJvmMetrics() {
+        if (gcMetrics != null || registry.isClosed()) {
+            return;
+        }
+        gcMetrics = new JvmGcMetrics();
         gcMetrics.bindTo(registry);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
@@ -75,6 +85,7 @@ public final class PrometheusExposition implements AutoCloseable {
 
     /** Returns the registry, to which the application can add its own meters. */
     public MeterRegistry registry() {
+        bindJvmMetrics();
         return registry;
     }
 
@@ -92,14 +103,17 @@ public final class PrometheusExposition implements AutoCloseable {
      * loop.
      */
     public String scrape() {
+        bindJvmMetrics();
         status.refresh();
         return registry.scrape();
     }
 
     /** Removes the garbage collection listeners. */
     @Override
-    public void close() {
-        gcMetrics.close();
+    public synchronized void close() {
+        if (gcMetrics != null) {
+            gcMetrics.close();
+        }
         registry.close();
     }
 }
