@@ -1,5 +1,6 @@
 /**
- * The low-level engine API: build a {@link io.otedama.Pool}, start it, inspect it and close it. The {@code Offline}
+ * Start with {@code Otedama.builder()} in {@code otedama-pool}, which creates a complete pool. This package has the engine inside
+ * it, {@link io.otedama.Pool}, which you can also assemble yourself, and the types that both return. The {@code Offline}
  * classes and the audits work on a pool's stored data without running it.
  *
  * <h2>Implementation</h2>

@@ -13,7 +13,8 @@ public final class CompletePool {
                 .payout("pplns:fee=1%,underfull=scale")
                 .data(Path.of("pool"))
                 .stratum(3333)
-                .start(); // the dashboard is at http://127.0.0.1:8080/
+                .dashboard(8080)
+                .start();
     }
 }
 // end::embed[]
