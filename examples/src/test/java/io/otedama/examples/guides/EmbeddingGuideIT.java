@@ -32,7 +32,7 @@ class EmbeddingGuideIT extends GuideRunner {
         project.build(build);
         Command simulated = host.start(MavenProject.inside(run.text()));
         simulated.awaitOutput(Pattern.quote(output.text().split("…", -1)[0]) + "\\w+=\\d+");
-        simulated.stop();
+        simulated.kill();
 
         Daemon node = Daemon.bitcoind(host, "rpcauth=user:SALT$HASH\n");
         host.fillIn("user:password", "user:secret");
