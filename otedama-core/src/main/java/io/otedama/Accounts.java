@@ -32,7 +32,7 @@ import java.util.function.UnaryOperator;
  *
  * <pre>{@code
  * Account alice = pool.accounts().update("alice", account -> account
- *         .withFeePercent(3.5)
+ *         .withFeePercent(3)
  *         .withPayout("BTC", Payout.to(hers, 9000).and(hosts, 1000)));
  * }</pre>
  *

@@ -85,9 +85,9 @@ class AccountsTest {
 
     @Test
     void updateCreatesAnAccountAndRepeatsItsChangeOnANewerVersion() {
-        Account created = rig.accounts().update("alice", alice -> alice.withFeePercent(3.5));
-        assertThat(created.feeBasisPoints()).isEqualTo(350);
-        assertThat(rig.accounts().update("alice", alice -> alice.withFeePercent(3.5)))
+        Account created = rig.accounts().update("alice", alice -> alice.withFeePercent(3));
+        assertThat(created.feeBasisPoints()).isEqualTo(300);
+        assertThat(rig.accounts().update("alice", alice -> alice.withFeePercent(3)))
                 .isEqualTo(created);
 
         Account updated = rig.accounts().update("alice", alice -> {

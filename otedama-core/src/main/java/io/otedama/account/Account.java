@@ -1,6 +1,7 @@
 package io.otedama.account;
 
 import io.otedama.internal.Percent;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -62,15 +63,20 @@ public record Account(
     }
 
     /**
-     * Returns a copy with its own fee, such as {@code 3.5} for 3.5 %.
+     * Returns a copy with its own fee, in percent.
      *
      * @throws IllegalArgumentException unless it is from 0 to 100, with at most two decimals
      */
-    public Account withFeePercent(double percent) {
+    public Account withFeePercent(BigDecimal percent) {
         return withFee(Percent.toBasisPoints(percent));
     }
 
-    /** Like {@link #withFeePercent}, in basis points: 100 is 1 %. */
+    /** Like {@link #withFeePercent(BigDecimal)}, for a whole number. */
+    public Account withFeePercent(int percent) {
+        return withFeePercent(BigDecimal.valueOf(percent));
+    }
+
+    /** Like {@link #withFeePercent(int)}, in basis points: 100 is 1 %. */
     public Account withFee(int basisPoints) {
         return new Account(name, version, basisPoints, payouts, schedule, held, closed);
     }

@@ -7,12 +7,13 @@ public final class Percent {
     private Percent() {}
 
     /** @throws IllegalArgumentException unless it is from 0 to 100, with at most two decimals */
-    public static int toBasisPoints(double percent) {
-        if (!(percent >= 0 && percent <= 100)
-                || BigDecimal.valueOf(percent).stripTrailingZeros().scale() > 2) {
+    public static int toBasisPoints(BigDecimal percent) {
+        if (percent.signum() < 0
+                || percent.compareTo(BigDecimal.valueOf(100)) > 0
+                || percent.stripTrailingZeros().scale() > 2) {
             throw new IllegalArgumentException(
                     "a fee must be 0 to 100 percent, with at most two decimals, but is " + percent);
         }
-        return BigDecimal.valueOf(percent).movePointRight(2).intValueExact();
+        return percent.movePointRight(2).intValueExact();
     }
 }

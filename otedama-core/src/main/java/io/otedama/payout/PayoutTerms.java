@@ -93,15 +93,20 @@ public record PayoutTerms(
     }
 
     /**
-     * Returns a copy with this pool fee, such as {@code 1.5} for 1.5 %.
+     * Returns a copy with this pool fee, in percent.
      *
      * @throws IllegalArgumentException unless it is from 0 to 100, with at most two decimals
      */
-    public PayoutTerms withFeePercent(double percent) {
+    public PayoutTerms withFeePercent(BigDecimal percent) {
         return withFee(Percent.toBasisPoints(percent));
     }
 
-    /** Like {@link #withFeePercent}, in basis points: 100 is 1 %. */
+    /** Like {@link #withFeePercent(BigDecimal)}, for a whole number. */
+    public PayoutTerms withFeePercent(int percent) {
+        return withFeePercent(BigDecimal.valueOf(percent));
+    }
+
+    /** Like {@link #withFeePercent(int)}, in basis points: 100 is 1 %. */
     public PayoutTerms withFee(int basisPoints) {
         PayoutTerms copy = new PayoutTerms(scheme, parameters, basisPoints, donationBasisPoints, donationAccount);
         return ExplicitValues.derived(this, copy, List.of("feeBasisPoints"));

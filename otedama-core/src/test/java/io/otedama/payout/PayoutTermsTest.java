@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,12 +14,11 @@ import org.junit.jupiter.api.Test;
 class PayoutTermsTest {
     @Test
     void aFeeInPercentIsExactOrRejected() {
-        for (int basisPoints = 0; basisPoints <= PayoutTerms.ALL_BASIS_POINTS; basisPoints++) {
-            assertThat(PayoutTerms.prop().withFeePercent(basisPoints / 100.0).feeBasisPoints())
-                    .isEqualTo(basisPoints);
-        }
-        for (double percent : new double[] {0.005, -1, 100.01, Double.NaN}) {
-            assertThatThrownBy(() -> PayoutTerms.prop().withFeePercent(percent))
+        assertThat(PayoutTerms.prop().withFeePercent(1).feeBasisPoints()).isEqualTo(100);
+        assertThat(PayoutTerms.prop().withFeePercent(new BigDecimal("0.290")).feeBasisPoints())
+                .isEqualTo(29);
+        for (String percent : List.of("0.005", "-1", "100.01")) {
+            assertThatThrownBy(() -> PayoutTerms.prop().withFeePercent(new BigDecimal(percent)))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }
