@@ -1,15 +1,28 @@
 package io.otedama.payout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PayoutTermsTest {
+    @Test
+    void aFeeInPercentIsExactOrRejected() {
+        assertThat(PayoutTerms.prop().withFeePercent(1).feeBasisPoints()).isEqualTo(100);
+        assertThat(PayoutTerms.prop().withFeePercent(new BigDecimal("0.290")).feeBasisPoints())
+                .isEqualTo(29);
+        for (String percent : List.of("0.005", "-1", "100.01")) {
+            assertThatThrownBy(() -> PayoutTerms.prop().withFeePercent(new BigDecimal(percent)))
+                    .isInstanceOf(IllegalArgumentException.class);
+        }
+    }
+
     private static List<String> problemKeys(String text) {
         ConfigurationException error =
                 catchThrowableOfType(ConfigurationException.class, () -> PayoutTerms.parse(text));
