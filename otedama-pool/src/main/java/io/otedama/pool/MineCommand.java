@@ -203,7 +203,10 @@ final class MineCommand extends PoolCommand {
          * @throws PoolException if the pool rejects this miner
          */
         int mine(ReconnectingClient<?, ?> client, ProofOfWork pow) {
-            CpuMiner miner = CpuMiner.builder(client, pow).threads(threads).build();
+            CpuMiner miner = CpuMiner.builder(client, pow)
+                    .threads(threads)
+                    .maxAccepted(shares > Integer.MAX_VALUE ? 0 : (int) shares)
+                    .build();
             try (miner) {
                 client.start().exceptionally(e -> null);
                 miner.start();

@@ -61,10 +61,7 @@ class MineCommandIT {
                 CommandRun run = CommandRun.of(
                         "mine", "--pool", url, "--user", ADDRESS + ".rig", "--threads", "2", "--shares", "2");
                 assertThat(run.exitCode()).as(run.err()).isZero();
-                assertThat(run.out())
-                        .singleElement()
-                        .asString()
-                        .matches("mine: accepted=([2-9]|\\d{2,}) refused=\\d+ hashes=\\d+");
+                assertThat(run.out()).singleElement().asString().matches("mine: accepted=2 refused=\\d+ hashes=\\d+");
 
                 CommandRun rejected = CommandRun.of("mine", "--pool", url, "--address", "bob");
                 assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILURE);
@@ -72,7 +69,7 @@ class MineCommandIT {
             }
             assertThat(pool.snapshot().workers())
                     .singleElement()
-                    .satisfies(rig -> assertThat(rig.acceptedShares()).isGreaterThanOrEqualTo(6));
+                    .satisfies(rig -> assertThat(rig.acceptedShares()).isEqualTo(6));
         }
     }
 

@@ -37,7 +37,7 @@ public final class CpuMiner implements AutoCloseable {
     CpuMiner(CpuMinerBuilder settings) {
         source = settings.source;
 
-        counters = new MinerCounters(Math.min(settings.maxOutstanding, source.maxOutstanding()));
+        counters = new MinerCounters(Math.min(settings.maxOutstanding, source.maxOutstanding()), settings.maxAccepted);
         for (int i = 0; i < settings.threads; i++) {
             workers.add(Threads.of("cpu-miner-" + (i + 1), new MiningWorker(settings, i)));
         }

@@ -16,6 +16,7 @@ public final class CpuMinerBuilder {
     int threads = 1;
     long hashesPerSecond;
     int maxOutstanding = 64;
+    int maxAccepted;
     long nonceSpan = ALL_NONCES;
 
     CpuMinerBuilder(MiningSource source, ProofOfWork proofOfWork) {
@@ -41,6 +42,12 @@ public final class CpuMinerBuilder {
         return this;
     }
 
+    /** Makes the miner submit no more once this many shares have been accepted. Default 0: unlimited. */
+    public CpuMinerBuilder maxAccepted(int shares) {
+        maxAccepted = shares;
+        return this;
+    }
+
     /**
      * Sets how many nonces, starting from 0, are tried before the version or extranonce2 changes. Default: all 2^32.
      */
@@ -59,6 +66,7 @@ public final class CpuMinerBuilder {
                 .range("threads", threads, 1, MAX_THREADS)
                 .range("hashesPerSecond", hashesPerSecond, 0, Long.MAX_VALUE)
                 .range("maxOutstanding", maxOutstanding, 1, Integer.MAX_VALUE)
+                .range("maxAccepted", maxAccepted, 0, Integer.MAX_VALUE)
                 .range("nonceSpan", nonceSpan, 1, ALL_NONCES)
                 .require(
                         hashesPerSecond == 0 || hashesPerSecond >= threads,

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /** The live counters of a miner, and the permits that bound its outstanding submits. Thread-safe. */
 final class MinerCounters implements SubmitListener {
@@ -24,12 +25,20 @@ final class MinerCounters implements SubmitListener {
     private final Map<Integer, LongAdder> rejected = new ConcurrentHashMap<>();
     private final Semaphore permits;
 
-    MinerCounters(int maxOutstanding) {
+    /** One permit for each share that may yet be accepted; null without a limit. */
+    private final @Nullable Semaphore remaining;
+
+    /** @param maxAccepted 0 for no limit */
+    MinerCounters(int maxOutstanding, int maxAccepted) {
+        remaining = maxAccepted == 0 ? null : new Semaphore(maxAccepted);
         permits = new Semaphore(maxOutstanding);
     }
 
-    /** Counts a share that is about to be sent; waits while too many are outstanding. */
+    /** Counts a share that is about to be sent; waits while too many are outstanding, or those could reach the limit. */
     void beforeSubmit() throws InterruptedException {
+        if (remaining != null) {
+            remaining.acquire();
+        }
         permits.acquire();
         found.increment();
     }
@@ -41,6 +50,9 @@ final class MinerCounters implements SubmitListener {
             case REJECTED -> rejectionCounter(code).increment();
             case CONNECTION_LOST, TIMED_OUT -> lost.increment();
             case NOT_SENT -> notSent.increment();
+        }
+        if (remaining != null && outcome != SubmitOutcome.ACCEPTED) {
+            remaining.release();
         }
         permits.release();
     }
