@@ -6,10 +6,34 @@ import { editsAsCsv } from "./sheet-csv.js";
 const TIMEOUT_MS = 60_000;
 const EDITS_FILE = "edits.csv";
 const NO_EDITS = { restore: "", accounts: [], transactions: [], addresses: [], payments: [] };
+const STORAGE_KEY = "sheet-edits";
 
-/** By ticker. They outlast a visit to another page of the console. */
-const keptEdits = new Map();
+/** By ticker. They last as long as the tab, like its key or token. */
+const keptEdits = new Map(storedEdits());
 addEventListener("beforeunload", (event) => keptEdits.size > 0 && event.preventDefault());
+
+function storedEdits() {
+  try {
+    return JSON.parse(sessionStorage.getItem(STORAGE_KEY), (key, value) => (value?.bigint ? BigInt(value.bigint) : value)) ?? [];
+  } catch (storageError) {
+    return [];
+  }
+}
+
+/** Null forgets the coin's edits. */
+function keep(ticker, edits) {
+  if (edits) {
+    keptEdits.set(ticker, edits);
+  } else {
+    keptEdits.delete(ticker);
+  }
+  try {
+    sessionStorage.removeItem(STORAGE_KEY); // Outdated edits must not outlast a write that fails.
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify([...keptEdits], (key, value) => (typeof value === "bigint" ? { bigint: String(value) } : value)));
+  } catch (storageError) {
+    // They last until the page is left, which asks for confirmation.
+  }
+}
 
 export class SheetDraft {
   /** Null if there is nothing to reconcile, or it could not be computed. */
@@ -51,7 +75,7 @@ export class SheetDraft {
 
   discard() {
     return this.#inTurn(() => {
-      keptEdits.delete(this.#ticker);
+      keep(this.#ticker, null);
       return this.#reload();
     });
   }
@@ -72,7 +96,7 @@ export class SheetDraft {
     return async () => {
       try {
         const report = await this.#post(request);
-        keptEdits.delete(this.#ticker);
+        keep(this.#ticker, null);
         return report;
       } finally {
         this.recompute().then(this.#onApproval);
@@ -110,11 +134,7 @@ export class SheetDraft {
   async #load(edits) {
     const hasEdits = Object.values(edits).some((lines) => Array.isArray(lines) && lines.length > 0);
     const { sheet } = await (hasEdits ? this.#post({ edits, dryRun: true }) : get(this.#path, undefined, TIMEOUT_MS));
-    if (hasEdits && sheet) {
-      keptEdits.set(this.#ticker, edits);
-    } else {
-      keptEdits.delete(this.#ticker);
-    }
+    keep(this.#ticker, hasEdits && sheet ? edits : null);
     this.sheet = sheet;
     this.error = null;
     this.#onChange();

@@ -69,6 +69,8 @@ class ReconciliationSheetIT extends BrowserSession {
         page.openTab("payouts");
         page.openTab("finances");
         page.awaitText(EDITS, "0.1 BTC to dave");
+        browser.navigate().refresh();
+        page.awaitText(EDITS, "0.1 BTC to dave");
 
         DashboardDialog approval = DashboardDialog.open(page, "reconcile");
         assertThat(approval.summary()).contains("Nothing has been changed", "2.2 BTC");
