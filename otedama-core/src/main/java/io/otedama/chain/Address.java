@@ -28,12 +28,13 @@ public final class Address {
     public static Address parse(String text, Network network) {
         Notation notation = Notation.of(network);
         if (text.isEmpty()) {
-            throw new AddressException("the payout address is empty" + notation.addressAdvice());
+            throw new AddressException("the payout address is empty" + notation.addressAdvice(text));
         }
         try {
             return new Address(text, decode(text, notation), network);
         } catch (IllegalArgumentException e) {
-            throw new AddressException("address " + sanitised(text) + " " + e.getMessage() + notation.addressAdvice());
+            throw new AddressException(
+                    "address " + sanitised(text) + " " + e.getMessage() + notation.addressAdvice(text));
         }
     }
 

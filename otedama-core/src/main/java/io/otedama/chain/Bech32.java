@@ -59,7 +59,9 @@ final class Bech32 {
 
     private static Decoding<Decoded> verify(String prefix, byte[] all) {
         if (all.length < CHECKSUM_DIGITS) {
-            return Decoding.failed("it is too short");
+            // The last '1' ends the prefix, so a stray one near the end leaves too few digits.
+            return Decoding.failed(
+                    prefix.contains("1") ? "it has a second '1', so a character was mistyped" : "it is too short");
         }
         int checksum = polymod(prefix, all);
         for (Variant variant : Variant.values()) {

@@ -12,7 +12,7 @@ sealed interface Notation {
     AddressFormat addresses();
 
     /** Returns the end of the message about an invalid address, which says what to use instead. */
-    String addressAdvice();
+    String addressAdvice(String rejected);
 
     /** Returns whether this network's reason for rejecting the text would help someone who mines an unknown coin. */
     boolean canExplain(String text);
@@ -30,9 +30,11 @@ sealed interface Notation {
         }
 
         @Override
-        public String addressAdvice() {
-            return ", this pool mines " + network.name() + ": use an address that starts with "
-                    + addresses().usualPrefix() + "…";
+        public String addressAdvice(String rejected) {
+            String prefix = addresses().usualPrefix();
+            return rejected.startsWith(prefix)
+                    ? "; this pool mines " + network.name()
+                    : ", this pool mines " + network.name() + ": use an address that starts with " + prefix + "…";
         }
 
         @Override
@@ -54,7 +56,7 @@ sealed interface Notation {
         }
 
         @Override
-        public String addressAdvice() {
+        public String addressAdvice(String rejected) {
             return "; this pool mines " + network.name();
         }
 

@@ -70,13 +70,13 @@ class AddressTest {
         "tc1qw508d6qejxtdg4y5r3zarvary0c5xw7kg3g4ty, does not occur in base58",
     })
     void rejectsInvalidBitcoinMainnetAddresses(String address, String reason) {
-        assertRejected(address, Network.BITCOIN, "is not valid", reason, "bitcoin: use", "bc1…");
+        assertRejected(address, Network.BITCOIN, "is not valid", reason, "this pool mines bitcoin");
     }
 
     @Test
     void rejectsMixedCaseTestnetAddress() {
         String address = "tb1qrp33g0q5c5txsp9arysrx4k6zdkfs4nce4xj0gdcccefvpysxf3q0sL5k7";
-        assertRejected(address, Network.BITCOIN_TESTNET3, "mixes upper and lower case", "tb1…");
+        assertRejected(address, Network.BITCOIN_TESTNET3, "mixes upper and lower case");
         assertThat(scriptHex(address.toLowerCase(Locale.ROOT), Network.BITCOIN_TESTNET3))
                 .isEqualTo("00201863143c14c5166804bd19203356da136c985678cd4d27a1b8c6329604903262");
     }
@@ -125,8 +125,7 @@ class AddressTest {
         assertRejected(
                 "ltc1fzyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygshm09ak",
                 Network.LITECOIN,
-                "witness version 9 is not defined yet, so coins sent there would not be secure",
-                "ltc1…");
+                "witness version 9 is not defined yet, so coins sent there would not be secure");
     }
 
     @Test
@@ -146,6 +145,15 @@ class AddressTest {
         assertRejected(longest, Network.BITCOIN, "does not fit witness version 0");
         assertRejected(AddressText.bech32("bc", new byte[82], Bech32.Variant.BECH32M), Network.BITCOIN, "more than 90");
         assertRejected("1".repeat(91), Network.BITCOIN, "more than 90");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"q", "1"})
+    void aMistypedAddressIsReportedAsThat(String last) {
+        assertThatThrownBy(() ->
+                        Address.parse("bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt08" + last, Network.BITCOIN_REGTEST))
+                .hasMessageContaining("mistyped")
+                .hasMessageNotContaining("starts with");
     }
 
     @Test
@@ -207,7 +215,7 @@ class AddressTest {
                 StringBuilder bad = new StringBuilder(good);
                 bad.setCharAt(random.nextInt(good.length()), alphabet.charAt(random.nextInt(alphabet.length())));
                 if (!good.contentEquals(bad)) {
-                    assertRejected(bad.toString(), Network.BITCOIN, "use an address");
+                    assertRejected(bad.toString(), Network.BITCOIN, "this pool mines bitcoin");
                 }
             }
         }

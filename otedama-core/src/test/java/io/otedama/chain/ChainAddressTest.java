@@ -67,7 +67,10 @@ class ChainAddressTest {
         assertThatThrownBy(() -> Address.parse(address, CASH))
                 .isInstanceOf(AddressException.class)
                 .hasMessageContaining(reason)
-                .hasMessageEndingWith("use an address that starts with bitcoincash:…");
+                .hasMessageEndingWith(
+                        address.startsWith("bitcoincash:")
+                                ? "this pool mines bitcoin-cash"
+                                : "use an address that starts with bitcoincash:…");
     }
 
     /** Vectors of Bitcoin Cash Node, cashaddr_token_types.json. */
