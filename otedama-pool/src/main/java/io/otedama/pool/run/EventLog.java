@@ -8,11 +8,12 @@ import io.otedama.security.RepeatLog;
 import java.time.Instant;
 import java.util.function.Supplier;
 
-/** Logs blocks, bans, alarms and changes of payout addresses. Runs on the pool's event thread. */
+/** Logs blocks, first logins, bans, alarms and changes of payout addresses. Runs on the pool's event thread. */
 public final class EventLog implements BuiltInListener {
     private static final Log LOG = Log.of(EventLog.class);
 
     private final RepeatLog repeatLog = new RepeatLog(LOG);
+    private final LoginLog logins = new LoginLog(LOG);
 
     private final Supplier<CoinUnit> unit;
 
@@ -50,6 +51,8 @@ public final class EventLog implements BuiltInListener {
                     .log("{} block {} is {}", block.chain(), block.height(), block.status());
         } else if (event instanceof PoolEvent.JobIssued job && job.newBlock()) {
             LOG.info("mining block {}", job.height());
+        } else if (event instanceof PoolEvent.MinerLoggedIn login) {
+            logins.onLogin(login);
         } else if (event instanceof PoolEvent.PayoutAddressChanged changed) {
             LOG.atInfo()
                     .addKeyValue("account", changed.account())
