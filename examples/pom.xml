@@ -728,6 +728,17 @@
                   <symlink>true</symlink>
                 </data>
                 <data>
+                  <type>link</type>
+                  <linkName>/usr/share/bash-completion/completions/otedama</linkName>
+                  <linkTarget>/opt/otedama/completion/otedama.bash</linkTarget>
+                  <symlink>true</symlink>
+                </data>
+                <data>
+                  <src>${project.basedir}/packaging/debian/_otedama</src>
+                  <type>file</type>
+                  <dst>/usr/share/zsh/vendor-completions/_otedama</dst>
+                </data>
+                <data>
                   <src>${project.basedir}/packaging/serve</src>
                   <type>file</type>
                   <dst>/opt/otedama/serve</dst>

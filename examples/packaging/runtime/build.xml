@@ -11,7 +11,7 @@
     <os name="Linux" arch="aarch64" />
   </condition>
 
-  <target name="bundle" depends="copy,drop-foreign-libraries,stamp,link,train,name-archive,dump,dump-profiles" />
+  <target name="bundle" depends="copy,drop-foreign-libraries,stamp,link,completion,train,name-archive,dump,dump-profiles" />
 
   <target name="copy">
     <delete dir="${root}" />
@@ -78,6 +78,15 @@
     <!-- the JDK's default archive, for a JVM that is started without the pool's -->
     <exec executable="${home}/runtime/bin/java" failonerror="true" output="${root}/default-dump.log">
       <arg line="-Xshare:dump -Xmx256m -XX:+UseG1GC" />
+    </exec>
+  </target>
+
+  <target name="completion">
+    <mkdir dir="${home}/completion" />
+    <exec executable="${home}/runtime/bin/java" failonerror="true" output="${home}/completion/otedama.bash" logerror="true">
+      <arg line="-XX:TieredStopAtLevel=1 -jar" />
+      <arg file="${home}/otedama-pool.jar" />
+      <arg value="completion" />
     </exec>
   </target>
 

@@ -18,7 +18,6 @@ public record SourceCommit(String id, Instant date) {
     /** What the build records, and {@code --version} prints, in place of both values if there is no commit. */
     public static final String UNKNOWN = "unknown";
 
-    private static final Log LOG = Log.of(SourceCommit.class);
     private static final String RESOURCE = "/META-INF/otedama/otedama-core.properties";
     private static final Optional<SourceCommit> OF_THIS_BUILD = read();
 
@@ -37,7 +36,9 @@ public record SourceCommit(String id, Instant date) {
                     .filter(id -> !id.equals(UNKNOWN))
                     .map(id -> new SourceCommit(id, Instant.parse(values.getProperty("date", UNKNOWN))));
         } catch (IOException | DateTimeParseException e) {
-            LOG.warn("The commit of this build is unknown, because {} cannot be read", RESOURCE, e);
+            // No logger is kept, because --version would have to wait for the logging system to start.
+            Log.of(SourceCommit.class)
+                    .warn("The commit of this build is unknown, because {} cannot be read", RESOURCE, e);
             return Optional.empty();
         }
     }

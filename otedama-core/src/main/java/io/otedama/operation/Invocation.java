@@ -37,7 +37,7 @@ public record Invocation(
             return command; // It runs on another host.
         }
         return switch (operation) {
-            case DEMO, DRILL, GATEWAY, INIT, MINE, PROXY -> command;
+            case COMPLETION, DEMO, DRILL, GATEWAY, INIT, MINE, PROXY -> command;
             case NOTIFY_TEST, REPLICA_PROMOTE, REPLICA_REMOVE, REPLICA_STATUS, SERVICE_IMPORT -> configured;
             default -> with(configured, PrintedCommand.DATA, data);
         };

@@ -80,6 +80,7 @@ public enum Operation {
     ACCOUNT_SHOW("account show NAME"),
     BACKUP("backup DIR"),
     CHECK("check"),
+    COMPLETION("completion"),
     DEMO("demo"),
     DRILL("drill"),
     FEDERATION_KEY("federation key"),
@@ -123,6 +124,7 @@ public enum Operation {
     SIGNER_MOVE("signer move ADDRESS=BASE_UNITS --to ADDRESS=BASE_UNITS --reference REFERENCE"),
     SIGNER_RUN("signer run"),
     SIGNER_STATUS("signer status"),
+    STATUS("status"),
     STORE_REBUILD("store rebuild");
 
     private static final String ADMIN_PATH = "/api/v1/admin";

@@ -14,6 +14,7 @@ import io.otedama.pool.drill.DrillCommand;
 import io.otedama.pool.init.InitCommand;
 import io.otedama.pool.init.ServiceCommands;
 import io.otedama.pool.signer.command.SignerCommands;
+import io.otedama.pool.status.StatusCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +31,16 @@ record HelpSection(String heading, List<Class<? extends PoolCommand>> commands) 
                             RunCommand.class,
                             CheckCommand.class,
                             DemoCommand.class,
-                            ServiceCommands.class)),
+                            ServiceCommands.class,
+                            CompletionCommand.class)),
             new HelpSection(
                     "Everyday commands",
-                    List.of(PoolMain.Ledger.class, PayoutCommands.class, AccountCommands.class, GuardCommands.class)),
+                    List.of(
+                            StatusCommand.class,
+                            PoolMain.Ledger.class,
+                            PayoutCommands.class,
+                            AccountCommands.class,
+                            GuardCommands.class)),
             new HelpSection(
                     "Backup and data",
                     List.of(BackupCommand.class, RestoreCommand.class, PoolMain.Journal.class, PoolMain.Store.class)),
@@ -50,7 +57,7 @@ record HelpSection(String heading, List<Class<? extends PoolCommand>> commands) 
                     "Testing and diagnosis",
                     List.of(MineCommand.class, PoolMain.Notify.class, DrillCommand.class, ProfileCommand.class)));
 
-    static String nameOf(Class<? extends PoolCommand> command) {
+    static String nameOf(Class<?> command) {
         return command.getAnnotation(Command.class).name();
     }
 

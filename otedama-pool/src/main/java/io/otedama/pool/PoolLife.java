@@ -9,6 +9,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
 import io.otedama.internal.PoolClosedException;
+import io.otedama.internal.SafeClose;
 import io.otedama.internal.ThreadLabel;
 import io.otedama.internal.ThreadWatch;
 import io.otedama.pool.check.ClusterNodeCheck;
@@ -25,11 +26,16 @@ import io.otedama.pool.run.PoolRun;
 import io.otedama.pool.run.RegionalServer;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.status.PoolStatus;
+import io.otedama.pool.status.StatusResponder;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.stratum.ServerPorts;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,10 +74,11 @@ public final class PoolLife {
         this.output = output;
         this.stop = stop;
         this.fatalErrors = new FatalErrors(stop);
+        String address = settings.region() == null ? settings.address() : "from the main pool";
         LOG.info(
-                "Starting with nodes {} and payout address {}",
+                "Starting with nodes {}{}",
                 settings.coin().nodeNames(),
-                Objects.toString(settings.address(), settings.region() == null ? "none" : "from the main pool"));
+                address == null ? "" : " and payout address " + address);
         regionalServer = settings.region() == null ? null : new RegionalServer(settings, output, stop);
         if (regionalServer == null && (settings.replica() == null || settings.data() == null)) {
             isNewLedger = EarlierDataCheck.startsNewLedger(settings);
@@ -145,11 +152,43 @@ public final class PoolLife {
     }
 
     private int runInRole(Runnable onStarted) throws InterruptedException {
-        if (regionalServer != null) {
-            return runRegionalServer(regionalServer, onStarted);
-        }
         PoolRun standalone = current;
-        return standalone == null ? runClusterNode(onStarted) : runPool(standalone, onStarted);
+        if (regionalServer == null && standalone == null) {
+            return runClusterNode(onStarted);
+        }
+        StatusResponder status = respondToStatus();
+        try (status) {
+            return regionalServer == null
+                    ? runPool(Objects.requireNonNull(standalone), onStarted)
+                    : runRegionalServer(regionalServer, onStarted);
+        }
+    }
+
+    /** Returns null if there is no data directory through which the command could reach this pool. */
+    private @Nullable StatusResponder respondToStatus() {
+        Path data = settings.data();
+        return data == null ? null : StatusResponder.start(data, this::status);
+    }
+
+    private PoolStatus status() {
+        PoolRun run = current;
+        PoolHealth waiting = healthBetweenRuns();
+        if (waiting == null || (run != null && !run.pool().termination().isDone())) {
+            return PoolStatus.of(Objects.requireNonNull(run).pool());
+        }
+        ClusterNode node = clusterNode;
+        List<ComponentHealth> components = Stream.concat(
+                        waiting.components().stream(), Stream.ofNullable(processHealth.get()))
+                .toList();
+        return PoolStatus.of(
+                node == null || node.isLeader() ? PoolStatus.State.STARTING : PoolStatus.State.FOLLOWER,
+                new PoolHealth(
+                        waiting.state(),
+                        waiting.started(),
+                        waiting.live(),
+                        waiting.ready(),
+                        waiting.reasons(),
+                        components));
     }
 
     /**
@@ -157,9 +196,11 @@ public final class PoolLife {
      */
     private int runClusterNode(Runnable onStarted) throws InterruptedException {
         FollowerHooks hooks = new FollowerHooks(processHealth, onServing);
+        StatusResponder status = null;
         try (ClusterNode node =
                 ClusterNode.open(settings, new ClusterNodeCheck(settings, options::written), output, stop)) {
             clusterNode = node;
+            status = node == null ? null : respondToStatus();
             while (node != null) {
                 current = null;
                 onStarted.run();
@@ -183,6 +224,8 @@ public final class PoolLife {
                 }
             }
             return ExitCode.OK;
+        } finally {
+            SafeClose.close(status);
         }
     }
 

@@ -7,12 +7,12 @@ import io.otedama.internal.Log;
 import io.otedama.internal.SourceCommit;
 import io.otedama.internal.UnknownRecordException;
 import io.otedama.node.CoreNode;
+import io.otedama.operation.Reload;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.LogFormat;
 import io.otedama.pool.console.LogSetup;
-import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.console.WrongCommandLine;
@@ -85,7 +85,8 @@ import picocli.CommandLine.ScopeType;
             "Standard output carries only results and lines for scripts. Logs and messages go to " + "standard error.",
             "",
             "First steps:  " + PoolMain.PROGRAM + " demo --blocks 3",
-            "With a node:  " + PoolMain.PROGRAM + " init"
+            "With a node:  " + PoolMain.PROGRAM + " init",
+            "More help:    " + PoolMain.PROGRAM + " help COMMAND"
         })
 public final class PoolMain extends CommandGroup {
     /** How help texts name this program: as the start script that ran it, if there was one. Picocli expands it. */
@@ -139,6 +140,10 @@ public final class PoolMain extends CommandGroup {
     }
 
     public static void main(String[] args) {
+        if (args.length == 1 && (args[0].equals("--version") || args[0].equals("-V"))) {
+            System.out.println(Version.line()); // Setting up the parser would take several times as long.
+            System.exit(ExitCode.OK);
+        }
         // Netty's leak detection tracks one buffer in 128, which allocates three bytes per share. Tests keep it
         // enabled.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
@@ -185,7 +190,8 @@ public final class PoolMain extends CommandGroup {
     public int execute(String... args) {
         String[] expandedArgs;
         try {
-            expandedArgs = withWholeAmounts(ArgumentFiles.expand(PaidAmounts.escapeListArguments(args)));
+            List<String> words = List.of(ArgumentFiles.expand(PaidAmounts.escapeListArguments(args)));
+            expandedArgs = withWholeAmounts(CommandTree.withHelpOption(words).toArray(String[]::new));
         } catch (ConfigurationException e) {
             return reportFailure(e);
         }
@@ -215,17 +221,13 @@ public final class PoolMain extends CommandGroup {
         boolean hasAttachedDash = Stream.of(args).anyMatch(word -> word.startsWith("--") && word.contains("=-"));
         boolean mayLackValue = IntStream.range(1, args.length)
                 .anyMatch(i -> args[i - 1].startsWith("-") && !args[i - 1].contains("=") && args[i].startsWith("-"));
-        return commandLine(args.length == 0 ? "" : args[0])
-                .setAllowOptionsAsOptionParameters(hasAttachedDash && !mayLackValue);
+        return commandLine(args).setAllowOptionsAsOptionParameters(hasAttachedDash && !mayLackValue);
     }
 
-    /**
-     * Builds the parser with only the subcommand that the first argument names, or with all subcommands if it names
-     * none.
-     */
-    CommandLine commandLine(String firstArgument) {
+    /** Builds the parser with the command that the leading arguments name, or with all commands if they name none. */
+    CommandLine commandLine(String... args) {
         CommandLine line = new CommandLine(this);
-        commands(firstArgument).forEach(line::addSubcommand);
+        CommandTree.addCommands(line, List.of(args));
         line.getSubcommands().values().forEach(PoolMain::listSubcommands);
         line.getCommandSpec().usageMessage().synopsisSubcommandLabel("COMMAND");
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
@@ -240,24 +242,6 @@ public final class PoolMain extends CommandGroup {
         line.setParameterExceptionHandler(new WrongCommandLine());
         line.setExecutionExceptionHandler((e, command, parsed) -> reportFailure(e));
         return line;
-    }
-
-    /**
-     * Returns only the named command if there is one, because parsing the options of all commands takes half a second.
-     * Otherwise returns all commands in help order.
-     */
-    private static List<Class<? extends PoolCommand>> commands(String firstArgument) {
-        if (firstArgument.equals("run")) {
-            // Miners are waiting for the pool to start, so the other command classes are not even loaded.
-            return List.of(RunCommand.class);
-        }
-        List<Class<? extends PoolCommand>> all = HelpSection.ALL.stream()
-                .flatMap(section -> section.commands().stream())
-                .toList();
-        List<Class<? extends PoolCommand>> named = all.stream()
-                .filter(command -> HelpSection.nameOf(command).equals(firstArgument))
-                .toList();
-        return named.isEmpty() ? all : named;
     }
 
     /** Lists the subcommand names in the synopsis of a group's help page. */
@@ -282,6 +266,10 @@ public final class PoolMain extends CommandGroup {
     }
 
     private int executeWithLogging(ParseResult parsed) {
+        Integer helpCode = CommandLine.executeHelpRequest(parsed);
+        if (helpCode != null) {
+            return helpCode;
+        }
         String command =
                 parsed.hasSubcommand() ? parsed.subcommand().commandSpec().name() : "";
         // Log lines would interrupt the prompts of init and the status line of demo.
@@ -290,6 +278,9 @@ public final class PoolMain extends CommandGroup {
         LogSetup.adjust(level.name(), logFormat);
         if (ownsJvm) {
             ProcessInvocation.of(command, parsed).applyToProcess();
+        }
+        if (ownsJvm && command.equals("run")) {
+            ReloadMeans.of(parsed.subcommand(), output.isTerminal()).ifPresent(Reload::enable);
         }
         if (ownsJvm && SERVER_COMMANDS.contains(command)) {
             HeapTuning.apply();
@@ -387,14 +378,15 @@ public final class PoolMain extends CommandGroup {
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
+            return new String[] {line()};
+        }
+
+        static String line() {
             String version = PoolMain.class.getPackage().getImplementationVersion();
             Optional<SourceCommit> commit = SourceCommit.ofThisBuild();
-            return new String[] {
-                "otedama-pool " + (version == null ? "(development)" : version)
-                        + " commit=" + commit.map(SourceCommit::id).orElse(SourceCommit.UNKNOWN)
-                        + " date="
-                        + commit.map(known -> known.date().toString()).orElse(SourceCommit.UNKNOWN)
-            };
+            return "otedama-pool " + (version == null ? "(development)" : version)
+                    + " commit=" + commit.map(SourceCommit::id).orElse(SourceCommit.UNKNOWN)
+                    + " date=" + commit.map(known -> known.date().toString()).orElse(SourceCommit.UNKNOWN);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.pool;
 
 import io.otedama.internal.ThreadWatch;
+import io.otedama.operation.Reload;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.settings.PoolOptions;
@@ -67,6 +68,9 @@ final class RunCommand extends PoolCommand {
     }
 
     private ReloadablePool pool(LoadedSettings settings) {
+        if (settings.settings().data() == null) {
+            Reload.disable();
+        }
         return new ReloadablePool(settings, options, output(), stopSignal());
     }
 }

@@ -5,6 +5,7 @@
  *   PoolMain -- run, proxy, mine, profile   the commands of this package
  *           \-- check                       validates settings and nodes           check
  *           \-- demo                        a pool with a chain and miners         demo
+ *           \-- status                      reports on a running pool              status
  *           \-- journal, ledger, store …    reads a data directory                 data
  *           \-- payout                      plans and makes payments               data.payout
  *           \-- account                     manages customer accounts              data.account

@@ -7,10 +7,16 @@ import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.testkit.ClosedPort;
+import io.otedama.testkit.Tags;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,6 +86,59 @@ class CommandLineTest {
                         .commandLine("")
                         .getSubcommands()
                         .keySet());
+    }
+
+    @Test
+    void aCommandThatIsBuiltAloneHasTheHelpOfTheWholeTree() {
+        List<CommandLine> commands =
+                new ArrayList<>(List.of(new PoolMain(CommandOutput.NONE, new StopSignal()).commandLine("")));
+        for (int i = 0; i < commands.size(); i++) {
+            commands.addAll(commands.get(i).getSubcommands().values());
+            String help = commands.get(i).getCommandSpec().qualifiedName().replaceFirst("otedama", "help");
+
+            assertThat(CommandRun.of(help.split(" ")).out())
+                    .as(help)
+                    .isEqualTo(commands.get(i).getUsageMessage().lines().toList());
+        }
+    }
+
+    @Test
+    void aCommandBuildsNoOther() {
+        CommandLine parser = new PoolMain(CommandOutput.NONE, new StopSignal()).parserOf("ledger", "show", "--json");
+
+        assertThat(parser.getSubcommands()).containsOnlyKeys("ledger");
+        assertThat(parser.getSubcommands().get("ledger").getSubcommands()).containsOnlyKeys("show");
+    }
+
+    @Test
+    void helpRejectsAnUnknownCommandAndRunsNone() {
+        CommandRun unknown = CommandRun.of("help", "ledger", "shwo");
+
+        assertThat(unknown.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(unknown.err()).contains("'shwo' is not a command", "ledger show");
+        assertThat(CommandRun.of("help", "ledger", "show", "alice", "--json").out())
+                .first()
+                .asString()
+                .startsWith("Usage: otedama ledger show");
+    }
+
+    @ParameterizedTest
+    @Tag(Tags.PROCESS)
+    @EnabledOnOs(OS.LINUX)
+    @CsvSource({"stat, status", "ledger verif, verify", "status --js, --json", "help payo, payout"})
+    void bashCompletesCommandsAndOptions(String typed, String completed) throws Exception {
+        Path script = Files.write(
+                directory.resolve("otedama.bash"), CommandRun.of("completion").out());
+        Process bash = new ProcessBuilder(
+                        "bash",
+                        "-c",
+                        ". \"$0\"; COMP_LINE=\"otedama $1\"; COMP_WORDS=($COMP_LINE); COMP_CWORD=$((${#COMP_WORDS[@]} - 1));"
+                                + " _complete_otedama; echo \"${COMPREPLY[@]}\"",
+                        script.toString(),
+                        typed)
+                .start();
+
+        assertThat(bash.inputReader(StandardCharsets.UTF_8).lines()).containsExactly(completed);
     }
 
     @Test

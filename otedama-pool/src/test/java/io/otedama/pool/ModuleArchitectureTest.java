@@ -125,6 +125,7 @@ class ModuleArchitectureTest {
             "io.otedama.pool.run",
             "io.otedama.pool.replica",
             "io.otedama.pool.request",
+            "io.otedama.pool.status",
             "io.otedama.pool.settings",
             "io.otedama.pool.signer",
             "io.otedama.pool.signer.command",

@@ -14,6 +14,7 @@ class SoloGuideIT extends GuideRunner {
     private final Excerpt run = block("^otedama run");
     private final Excerpt runOutput = block("stratum: listening");
     private final Excerpt mine = block("otedama mine");
+    private final Excerpt status = block("otedama status");
     private final Excerpt foundBlock = block("^found block");
 
     SoloGuideIT() {
@@ -44,6 +45,7 @@ class SoloGuideIT extends GuideRunner {
         pool.command().assertShows(foundBlock.text());
         await().until(() -> pool.get("workers").toString().contains(MINER + ".rig1"));
         await().until(() -> node.height() > 0);
+        await().untilAsserted(() -> home.run(status.text()).assertShows("Health      all checks pass"));
         pool.command().stop();
 
         String firstBlock = node.cli("getblock " + node.cli("getblockhash 1") + " 2");

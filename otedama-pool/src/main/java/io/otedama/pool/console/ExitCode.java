@@ -17,5 +17,8 @@ public final class ExitCode {
     /** The journal is missing or cannot be read. */
     public static final int UNREADABLE = 2;
 
+    /** The {@code status} command has found no running pool. It is the code of {@code systemctl status}. */
+    public static final int STOPPED = 3;
+
     private ExitCode() {}
 }

@@ -43,7 +43,8 @@ class RatisLogFilterTest {
 
     @BeforeEach
     void attachAppender() {
-        assertThat(CommandRun.of("--version").exitCode()).isZero();
+        assertThat(CommandRun.of("status", "--data", directory.toString()).out())
+                .isNotEmpty();
         logged.start();
         log.addAppender(logged);
     }

@@ -1,0 +1,29 @@
+package io.otedama.pool;
+
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.PoolCommand;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+
+/** The {@code completion} command: prints the script that completes commands and options in a shell. */
+@Command(
+        name = "completion",
+        description = "Prints the tab completion script for bash and zsh.",
+        footer = {
+            "",
+            "The Debian package installs it. Elsewhere, save it and source that file in ~/.bashrc or ~/.zshrc.",
+            "",
+            "Manual: docs/reference/command-line.md#tab-completion"
+        })
+final class CompletionCommand extends PoolCommand {
+    @Override
+    public Integer call() {
+        CommandLine program = new PoolMain(output(), stopSignal()).commandLine("");
+        program.addSubcommand(new HelpCommand()); // The generator completes the names of commands after this one.
+        output().out().print(AutoComplete.bash(program.getCommandName(), program));
+        output().out().flush();
+        return ExitCode.OK;
+    }
+}
