@@ -6,6 +6,7 @@ import io.otedama.internal.HeldFile;
 import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.WholeFile;
+import io.otedama.pool.settings.PoolOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   reload-serving-PID.lock    that pool has started, and can resume after a handover; it locks the file
+ *   reload-settings-PID.lock   the path of the settings file from which that pool has taken this directory
  *   reload-handover-PID.lock   asks that pool to stop, and to stand by for as long as the file exists
  *   reload-failed.lock         "PID reason" of the last process that could not take over
  * </pre>
@@ -49,13 +51,25 @@ final class ReloadFiles implements AutoCloseable {
         return data.resolve("reload-" + name + ".lock");
     }
 
-    /** Announces that this process has started. A pool that resumes has done so before, which keeps the failure. */
-    synchronized void commit() {
+    /** Returns the settings file, unless an option or a variable names the data directory. */
+    static Optional<Path> sourceOfData(PoolOptions options) {
+        return Optional.ofNullable(options.file())
+                .filter(file -> options.written("data").equals("data"))
+                .map(Path::toAbsolutePath);
+    }
+
+    /**
+     * Announces that this process has started. A pool that resumes has done so before, which keeps the failure.
+     *
+     * @param settings see {@link #sourceOfData}
+     */
+    synchronized void commit(Optional<Path> settings) {
         if (serving != null) {
             return;
         }
         try {
             Directories.list(data, "reload-*.lock").forEach(ReloadFiles::delete);
+            settings.ifPresent(source -> write(file("settings-" + SELF), source.toString()));
             serving = HeldFile.acquire(file("serving-" + SELF), PoolException::new);
         } catch (IOException | PoolException e) {
             LOG.warn("Cannot write to {}, so this pool will not resume after a failed reload: {}", data, e.toString());
@@ -71,6 +85,15 @@ final class ReloadFiles implements AutoCloseable {
     /** Returns whether a pool is serving or standing by. */
     boolean hasPool() {
         return !pools().isEmpty();
+    }
+
+    /** Returns whether that process has taken this directory from the given settings file. */
+    boolean hasPoolOf(Path settings, long pid) {
+        try {
+            return Files.isSameFile(Path.of(Files.readString(file("settings-" + pid))), settings);
+        } catch (IOException e) {
+            return false; // It has no such file, or is of an earlier release.
+        }
     }
 
     /** Returns the process IDs of the pools that are serving or standing by. */
@@ -163,6 +186,7 @@ final class ReloadFiles implements AutoCloseable {
         if (serving != null) {
             SafeClose.close(serving);
             delete(file("serving-" + SELF));
+            delete(file("settings-" + SELF));
         }
     }
 }

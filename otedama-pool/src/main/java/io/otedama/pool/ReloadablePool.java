@@ -102,7 +102,7 @@ final class ReloadablePool {
                 if (hasStarted.getAndSet(true)) {
                     return;
                 }
-                Optional.ofNullable(files).ifPresent(ReloadFiles::commit);
+                Optional.ofNullable(files).ifPresent(reload -> reload.commit(ReloadFiles.sourceOfData(options)));
                 onStarted.run();
                 repeat("otedama-settings", Duration.ofMillis(SettingsWatch.POLL_INTERVAL_MS), end, watch::poll);
                 if (data != null) {

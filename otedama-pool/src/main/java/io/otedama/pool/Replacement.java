@@ -104,7 +104,9 @@ final class Replacement implements AutoCloseable {
      */
     boolean takeOver() throws InterruptedException {
         Path journal = DataDirectory.JOURNAL.in(data);
-        new SecondPoolCheck(data, options.written("data")).run();
+        SecondPoolCheck secondPool = new SecondPoolCheck(data, options.written("data"));
+        secondPool.run();
+        ReloadFiles.sourceOfData(options).ifPresent(secondPool::rejectEditOf);
         if (!lock.acquire(stop)) {
             return false;
         }

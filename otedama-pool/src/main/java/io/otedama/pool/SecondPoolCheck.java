@@ -50,14 +50,31 @@ final class SecondPoolCheck {
         }
     }
 
-    /** Returns the children of the {@code serve} script, if that has started this process. */
+    /**
+     * Outside a service, only the settings file shows that a pool in another directory is the one to replace.
+     *
+     * @param settings the file that names {@code data}
+     * @throws ConfigurationException if a pool has taken another directory from that file
+     */
+    void rejectEditOf(Path settings) {
+        if (ReloadMeans.serveScript().isPresent() || new ReloadFiles(data).hasPool()) {
+            return;
+        }
+        for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
+            otherDirectoryOf(process)
+                    .filter(other -> new ReloadFiles(other).hasPoolOf(settings, process.pid()))
+                    .ifPresent(other -> {
+                        throw new ConfigurationException(
+                                key,
+                                "is " + data + ", but the pool of " + settings + " is running in " + other,
+                                "Undo the change, or stop process " + process.pid()
+                                        + ", move its data, and start the pool again");
+                    });
+        }
+    }
+
     private static List<ProcessHandle> processesOfThisService() {
-        return ProcessHandle.current()
-                .parent()
-                .filter(parent -> parent.info()
-                        .arguments()
-                        .filter(arguments -> arguments.length > 0 && arguments[0].matches("(.*/)?serve"))
-                        .isPresent())
+        return ReloadMeans.serveScript()
                 .map(service -> service.children().toList())
                 .orElse(List.of());
     }

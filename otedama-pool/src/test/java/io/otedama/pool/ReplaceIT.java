@@ -2,6 +2,7 @@ package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.awaitility.Awaitility.await;
 
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
@@ -75,6 +76,36 @@ class ReplaceIT {
                 try (TestMiner miner = new TestMiner(port, new Sha256dProofOfWork())) {
                     miner.start();
                     assertThat(chain.awaitHeight(1, Duration.ofMinutes(5))).isTrue();
+                }
+            }
+        }
+    }
+
+    @Test
+    void anEditOfDataStartsNoSecondPool() throws Exception {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            String settings = "{nodes: '%s', address: %s, listen: '127.0.0.1:0', http: 'off', data: '%%s'}"
+                    .formatted(node.url(), ADDRESS);
+            Path file = Files.writeString(data.resolve("pool.yaml"), settings.formatted(data.resolve("old")));
+            try (PoolProcess old = PoolProcess.start(PoolMain.class, "run", "--config", file.toString())) {
+                old.awaitPort();
+                await().until(() -> new ReloadFiles(data.resolve("old")).hasPool());
+                Files.writeString(file, settings.formatted(data.resolve("new")));
+
+                try (CommandThread edited = CommandThread.start("run", "--replace", "--config", file.toString())) {
+                    await().until(() -> !edited.out().isEmpty() || edited.err().contains("problem"));
+                    assertThat(edited.out()).isEmpty();
+                    assertThat(edited.awaitExit()).as(edited.err()).isEqualTo(ExitCode.CONFIGURATION);
+                    assertThat(edited.err())
+                            .contains("is running in " + data.resolve("old").toRealPath());
+                }
+                assertThat(data.resolve("new")).doesNotExist();
+
+                Path another = Files.copy(file, data.resolve("another.yaml"));
+                try (CommandThread second = CommandThread.start("run", "--replace", "--config", another.toString())) {
+                    assertThat(second.awaitPort())
+                            .as("a pool with settings of its own")
+                            .isPositive();
                 }
             }
         }
