@@ -43,6 +43,9 @@ public final class PoolLifecycle {
     private volatile @Nullable RunningPool running;
     private volatile PoolState state = PoolState.NEW;
 
+    /** An interrupted start ends as FAILED, but it was asked for, so the log must not call it that. */
+    private volatile boolean isStartCancelled;
+
     /** STOPPED or FAILED once everything is closed; written under the lock. */
     private volatile @Nullable PoolState finalState;
 
@@ -87,6 +90,7 @@ public final class PoolLifecycle {
             running = created.start();
             ledgerEvents.release();
         } catch (RuntimeException | Error e) {
+            isStartCancelled = Thread.currentThread().isInterrupted();
             end(PoolState.FAILED);
             throw e;
         } finally {
@@ -222,7 +226,11 @@ public final class PoolLifecycle {
 
     private void moveTo(PoolState next) {
         state = next;
-        LOG.info("pool is {}", next);
+        if (isStartCancelled) {
+            LOG.info("The pool's start was cancelled");
+        } else {
+            LOG.info("pool is {}", next);
+        }
         try {
             events.publish(new PoolEvent.StateChanged(settings.clock.epochMillis(), next.name()));
         } catch (RuntimeException e) { // an application's clock must not keep the pool from ending

@@ -2,11 +2,13 @@ package io.otedama.node;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.ChainRules;
+import io.otedama.chain.ChainRules.Landmark;
 import io.otedama.chain.DaemonNeeds.Upgrade;
 import io.otedama.chain.DaemonVersion;
 import io.otedama.chain.Network;
 import io.otedama.health.HealthCode;
 import io.otedama.node.rpc.CoinRpc;
+import io.otedama.operation.Reload;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
@@ -40,11 +42,13 @@ public final class DaemonAge {
     /** The kinds of version problem, most severe first. */
     public enum Kind {
         TOO_OLD(HealthCode.NODE_TOO_OLD, "Install a newer version of the coin daemon"),
+        MAY_FORK(
+                HealthCode.NODE_CHAIN_SPLIT, "Change to a daemon that follows the chain, before you wait for its sync"),
         SOON_TOO_OLD(HealthCode.NODE_SOON_TOO_OLD, "Install a newer version of the coin daemon"),
         NOT_KNOWN(
                 HealthCode.CHAIN_DEFINITION_OUTDATED,
                 "Extract the chain definition file from the jar of the latest release, or copy it and update"
-                        + " it from the daemon's release notes; put it beside pool.yaml and restart the pool");
+                        + " it from the daemon's release notes; put it beside pool.yaml and " + Reload.advice());
 
         private final HealthCode code;
         private final String remedy;
@@ -75,7 +79,11 @@ public final class DaemonAge {
     private final @Nullable DaemonVersion version;
     private final int heightAtFetch;
 
-    private DaemonAge(Network network, @Nullable DaemonVersion version, int heightAtFetch) {
+    /** Whether its software is known to reject the chain's checkpoint, which only shows once it has synchronised that far. */
+    private final boolean mayFork;
+
+    private DaemonAge(Network network, @Nullable DaemonVersion version, int heightAtFetch, boolean mayFork) {
+        this.mayFork = mayFork;
         this.heightAtFetch = heightAtFetch;
         this.network = network;
         this.version = version;
@@ -90,10 +98,12 @@ public final class DaemonAge {
         boolean checkVersion = network.rules().oldestDaemon() != null && !network.test();
         boolean byHeight =
                 checkVersion && rules(network).needs().coming().stream().anyMatch(upgrade -> upgrade.day() == null);
+        boolean mayFork = UnknownChain.isKnownToFork(network, rpc::programs);
         return new DaemonAge(
                 network,
                 checkVersion ? rpc.version().orElse(null) : null,
-                byHeight ? rpc.chainState().height() : 0);
+                byHeight || mayFork ? rpc.chainState().height() : 0,
+                mayFork);
     }
 
     /**
@@ -133,6 +143,14 @@ public final class DaemonAge {
      */
     public @Nullable Doubt at(int height, PoolClock clock) {
         ChainRules rules = rules(network);
+        Landmark checkpoint = rules.landmark();
+        if (mayFork && checkpoint != null && Math.max(height, heightAtFetch) < checkpoint.height()) {
+            return new Doubt(
+                    Kind.MAY_FORK,
+                    "may fork from " + network.name() + " at block " + checkpoint.height()
+                            + ", and the pool would then reject it, like "
+                            + rules.needs().leftBy());
+        }
         DaemonVersion installed = version;
         DaemonVersion oldest = rules.oldestDaemon();
         if (installed == null || oldest == null || !installed.program().equals(oldest.program())) {

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -120,7 +121,7 @@ final class DaemonWatch {
             if (!sync.allowsMining(network != null && network.test())) {
                 String problem = describeDownload(state, sync, daemon.call(CoinRpc::peers));
                 daemon.requireFullVerification();
-                daemon.probe(Probe.failed(state, daemon.name() + problem));
+                daemon.probe(Probe.failed(state, daemon.name() + problem + forkWarning(daemon, previous, state)));
             } else {
                 daemon.probe(previous.withState(state, clock.nanoTime(), checkVersion(daemon, previous, state)));
             }
@@ -131,6 +132,19 @@ final class DaemonWatch {
             daemon.sync().reset();
             daemon.probe(Probe.failed(null, String.valueOf(e.getMessage())));
         }
+    }
+
+    /** A sync takes days, so its owner must learn now if it will end on another chain. Returns the end of a sentence. */
+    private String forkWarning(CoinDaemon daemon, Probe previous, ChainState state) {
+        Network network = daemons.guard().identifiedNetwork();
+        if (network == null || network.rules().needs().leftBy().isEmpty()) {
+            return "";
+        }
+        if (previous.state() == null || !ages.containsKey(daemon)) {
+            ages.put(daemon, daemon.call(rpc -> DaemonAge.of(rpc, network)));
+        }
+        DaemonAge.Doubt doubt = Objects.requireNonNull(ages.get(daemon)).at(state.height(), clock);
+        return doubt != null && doubt.kind() == DaemonAge.Kind.MAY_FORK ? ". It " + doubt.problem() : "";
     }
 
     private static String describeDownload(ChainState state, SyncStatus sync, int peers) {

@@ -11,6 +11,7 @@ import io.otedama.node.rpc.HeaderState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Collects what a daemon reports about a chain that has no definition, as a starting point for writing one. */
 @Internal
@@ -32,17 +33,19 @@ public final class UnknownChain {
      */
     static Optional<String> knownFork(CoinRpc rpc, Hash256 genesis) {
         for (Network sibling : Network.known()) {
-            String leftBy = sibling.rules().needs().leftBy();
             Landmark landmark = sibling.rules().landmark();
-            if (sibling.genesis().equals(genesis)
-                    && landmark != null
-                    && !leftBy.isEmpty()
-                    && rpc.programs().contains(leftBy.split("[ :]", 2)[0])) {
-                return Optional.of(
-                        "It forked from " + sibling.name() + " at block " + landmark.height() + ", like " + leftBy);
+            if (sibling.genesis().equals(genesis) && landmark != null && isKnownToFork(sibling, rpc::programs)) {
+                return Optional.of("It forked from " + sibling.name() + " at block " + landmark.height() + ", like "
+                        + sibling.rules().needs().leftBy());
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns whether some versions of a daemon's software reject the chain's checkpoint. */
+    static boolean isKnownToFork(Network chain, Supplier<String> userAgent) {
+        String leftBy = chain.rules().needs().leftBy();
+        return !leftBy.isEmpty() && userAgent.get().contains(leftBy.split("[ :]", 2)[0]);
     }
 
     private static String description(CoinRpc rpc, Hash256 genesis) {

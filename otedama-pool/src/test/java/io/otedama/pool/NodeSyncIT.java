@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.chain.Network;
 import io.otedama.node.FakeNode;
 import io.otedama.pool.testkit.CommandThread;
+import io.otedama.pool.testkit.LoggedLines;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
@@ -55,6 +56,23 @@ class NodeSyncIT {
                 node.chain().initialDownload(false);
 
                 await().atMost(SOON).until(() -> get("/health/ready").statusCode() == 200);
+            }
+        }
+    }
+
+    @Test
+    void aStopDuringTheSyncIsNoFailure() throws Exception {
+        try (FakeNode node = new FakeNode(Network.BITCOIN)) {
+            node.chain().version("/Satoshi:29.3.0/Knots:20260508/");
+            node.chain().initialDownload(true);
+            String address = "--address=bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
+            try (CommandThread pool =
+                    CommandThread.start("run", "--node=" + node.url(), address, "--listen=127.0.0.1:0", "--http=off")) {
+                pool.awaitErr("still downloading");
+                pool.awaitErr("take Bitcoin Core");
+                assertThat(LoggedLines.of("run", pool::stopAndGetOutput))
+                        .contains("start was cancelled")
+                        .doesNotContain("FAILED");
             }
         }
     }

@@ -5,6 +5,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
 import io.otedama.internal.HostPorts;
+import io.otedama.node.rpc.UnauthorizedException;
 import io.otedama.operation.Operation;
 import io.otedama.operation.PrintedCommand;
 import io.otedama.pool.check.PoolCheck;
@@ -205,7 +206,8 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
                     ? planWithoutNode(dialogue, stratum, dashboard)
                     : planWithNode(dialogue, stratum, dashboard);
         } catch (NodeException e) {
-            return fail(ExitCode.FAILURE, e.problem() + ". " + e.remedy());
+            int code = e instanceof UnauthorizedException ? ExitCode.CONFIGURATION : ExitCode.FAILURE;
+            return fail(code, e.problem() + ". " + e.remedy());
         }
         List<String> backup = backupQuestion.ask(dialogue, plan.mode());
         write(plan.yaml() + (backup.isEmpty() ? "" : "\n" + String.join("\n", backup) + "\n"));

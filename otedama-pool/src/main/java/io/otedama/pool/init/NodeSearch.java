@@ -7,6 +7,7 @@ import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
 import io.otedama.node.ChainSearch;
+import io.otedama.node.UnknownChain;
 import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.JsonRpcClient;
@@ -178,7 +179,9 @@ final class NodeSearch {
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
             CoinRpc rpc = new CoinRpc(client);
             Hash256 genesis = rpc.genesis();
-            Network chain = new ChainSearch(rpc).find(genesis, null).orElseThrow(() -> new UnsupportedChain(endpoint));
+            Network chain = new ChainSearch(rpc)
+                    .find(genesis, null)
+                    .orElseThrow(() -> new UnsupportedChain(endpoint, UnknownChain.remedy(rpc, genesis)));
             List<String> advice = new ArrayList<>();
             if (!rpc.chainState().sync(chain.isRegtest(), rpc::tipsIfPermitted).allowsMining(chain.test())) {
                 advice.add("The node is still synchronising. You can start the pool now; it waits for the node.");
@@ -228,11 +231,8 @@ final class NodeSearch {
     private static final class UnsupportedChain extends NodeException {
         private static final long serialVersionUID = 1;
 
-        UnsupportedChain(NodeEndpoint node) {
-            super(
-                    "the node at " + node.name() + " is on a chain that is not built in",
-                    "Describe the chain as in docs/reference/chains.md",
-                    null);
+        UnsupportedChain(NodeEndpoint node, String remedy) {
+            super("the node at " + node.name() + " is on a chain that is not built in", remedy, null);
         }
     }
 }

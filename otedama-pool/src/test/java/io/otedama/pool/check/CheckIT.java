@@ -150,6 +150,19 @@ class CheckIT {
     }
 
     @Test
+    void knotsIsReportedBeforeItHasSynchronisedUpToItsFork() {
+        try (FakeNode node = new FakeNode(Network.BITCOIN)) {
+            String[] check = {"check", "--node", node.url(), "--address", "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4"};
+            node.chain().initialDownload(true);
+            node.chain().version("/Satoshi:29.3.0/");
+            assertThat(CommandRun.of(check).err()).doesNotContain("Knots");
+
+            node.chain().version("/Satoshi:29.3.0/Knots:20260508/");
+            assertThat(CommandRun.of(check).err()).contains("may fork from bitcoin at block 961632", "Bitcoin Core");
+        }
+    }
+
+    @Test
     void firmwareTableErrorIsReportedWithLineNumber() throws Exception {
         Path rows = Files.writeString(
                 directory.resolve("rows.txt"), "\n# mine\r\nacme | big | - | - | no | 4 | asked | x\r\n");

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.node.FakeNode;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.payout.PayoutTerms;
@@ -108,6 +109,30 @@ class InitCommandTest {
                 .hasMessageContaining("--scheme");
 
         assertThat(file()).doesNotExist();
+    }
+
+    @Test
+    void aWrongPasswordIsAnInvalidSettingAsInCheckAndRun() {
+        int port = start(Network.BITCOIN_REGTEST, "user", "right").port();
+
+        assertThat(init("", "--yes", "--node", "http://user:wrong@127.0.0.1:" + port))
+                .isEqualTo(ExitCode.CONFIGURATION);
+    }
+
+    @Test
+    void knotsOnItsOwnForkIsSentToBitcoinCore() {
+        try (FakeNode node = new FakeNode(Network.BITCOIN)) {
+            node.chain().version("/Satoshi:29.3.0/Knots:20260508/");
+            node.fault(
+                    "getblockhash",
+                    request -> request.path("params").path(0).asInt() == 0
+                            ? node.respond(request)
+                            : FakeNode.reply(request, 200, "0a".repeat(32), null));
+
+            assertThat(init("", "--yes", "--node", node.url())).isEqualTo(ExitCode.FAILURE);
+
+            assertThat(output()).contains("forked from bitcoin", "Bitcoin Core").doesNotContain("Describe");
+        }
     }
 
     @Test
