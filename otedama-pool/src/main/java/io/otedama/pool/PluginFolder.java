@@ -113,7 +113,7 @@ public final class PluginFolder {
 
     /** Prints a warning. The pool still starts; a setting that needs the missing plug-in reports it by name. */
     private static void warn(String message) {
-        System.err.println("otedama-pool: " + message);
+        System.err.println("otedama: " + message);
     }
 
     /**

@@ -116,7 +116,7 @@ public final class CommandOutput {
 
     /** Prints a message on standard error, prefixed with the program's name. */
     public void printMessage(String message) {
-        note("otedama-pool: " + message);
+        note("otedama: " + message);
     }
 
     /** Prints what may be a mistake, but does not stop the command. */

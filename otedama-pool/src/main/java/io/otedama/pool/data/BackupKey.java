@@ -119,7 +119,7 @@ final class BackupKey {
         } catch (FileSystemException e) {
             throw inaccessible(absolutePath + " cannot be created", e);
         }
-        output.note("otedama-pool: created a new backup key in " + key
+        output.note("otedama: created a new backup key in " + key
                 + ". Keep a copy of it elsewhere; the backup cannot be restored without it");
     }
 }

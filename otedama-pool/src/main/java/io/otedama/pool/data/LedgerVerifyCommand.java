@@ -78,7 +78,7 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
                     + ", because older records were pruned as configured");
         } catch (StoreException e) {
             isIncomplete = true;
-            note("otedama-pool: " + e.getMessage());
+            note("otedama: " + e.getMessage());
         }
         return null;
     }

@@ -105,7 +105,7 @@ public final class DemoCommand extends PoolCommand {
     @Override
     public Integer call() {
         DemoSettings settings = settings();
-        output().note("otedama-pool: starting a chain, a pool and miners; this takes a few seconds");
+        output().note("otedama: starting a chain, a pool and miners; this takes a few seconds");
         if (clusterNodes > 1) {
             Object payout = options.options().get("payout");
             return new DemoCluster(
