@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.testkit.MissingTool;
 import io.otedama.testkit.Tags;
@@ -64,6 +65,38 @@ class StartScriptIT {
     }
 
     @Test
+    void aRemedyPrintsTheReloadOfItsSupervisorAndThatWorks() throws Exception {
+        Path otedama = DISTRIBUTION.resolve("bin/otedama");
+        Path data = directory.resolve("data");
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            String valid = "{nodes: '%s', payout: solo, listen: '127.0.0.1:0', http: 'off', data: '%s'}"
+                    .formatted(node.url(), data);
+            Path file = Files.writeString(directory.resolve("served.yaml"), valid);
+            String[] run = {otedama.toString(), "run", "--replace", "--config", file.toString()};
+            try (PoolProcess serve = script(Path.of("packaging/serve").toAbsolutePath(), SMALL_FLAGS[1], run)) {
+                serve.awaitPort();
+                Files.writeString(file, valid.replace("solo", "nonsense"));
+                String reload = "kill -HUP " + serve.pid();
+
+                await().untilAsserted(() -> assertThat(
+                                CommandRun.of("status", "--data=" + data).out())
+                        .anyMatch(line -> line.endsWith("reload the pool with `" + reload + "`.")));
+                Files.writeString(file, valid);
+                assertThat(new ProcessBuilder("sh", "-c", reload).start().waitFor())
+                        .isZero();
+
+                await().until(() -> serve.out().stream()
+                                .filter(line -> line.startsWith("stratum: "))
+                                .count()
+                        == 2);
+                await().until(() -> CommandRun.of("status", "--data=" + data).exitCode() == 0);
+                serve.terminate();
+                assertThat(serve.awaitExit()).as(serve.err()).isZero();
+            }
+        }
+    }
+
+    @Test
     void javaOptsOverrideOptionsFileEvenViaSymlinkAndAfterWindowsEdit() throws Exception {
         Path copy = copyOfDistribution();
         Path options = copy.resolve("jvm.options");
@@ -112,6 +145,15 @@ class StartScriptIT {
         assertThat(jvmFlags("-XX:+UseParallelGC", "run", "-c" + file))
                 .contains("-XX:+UseParallelGC", SMALL_FLAGS[1])
                 .doesNotContain(SMALL_FLAGS[0]);
+    }
+
+    @Test
+    void onlyShortCommandsGetTheQuickCompiler() throws Exception {
+        assertThat(jvmFlags("", "status", "--json")).contains(SMALL_FLAGS);
+        assertThat(jvmFlags("", "run", "--help")).contains(SMALL_FLAGS);
+        assertThat(jvmFlags("-XX:+UseParallelGC", "ledger", "show")).doesNotContain(SMALL_FLAGS[0]);
+        assertThat(jvmFlags("", "payout", "simulate")).doesNotContain(SMALL_FLAGS[1]);
+        assertThat(jvmFlags("", "signer", "run")).doesNotContain(SMALL_FLAGS[1]);
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.otedama.health.HealthCode;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Log;
 import io.otedama.operation.PrintedCommand;
+import io.otedama.operation.Reload;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ComponentHealth;
@@ -200,7 +201,8 @@ public final class PayoutSchemeChange {
                                 + " earlier scheme has not paid for")
                 .dueTo(
                         HealthCode.SCHEME_REMOVED,
-                        "Set payout again and restart the pool. To end payouts on purpose, set payout to none (in Java,"
+                        "Set payout again and " + Reload.advice()
+                                + ". To end payouts on purpose, set payout to none (in Java,"
                                 + " PoolBuilder.noPayout).");
     }
 

@@ -9,6 +9,7 @@ import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.Bucket;
+import io.otedama.operation.Reload;
 import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payment.Standing;
 import io.otedama.pipeline.BooksGate;
@@ -166,7 +167,7 @@ final class UnpaidBalances implements AutoCloseable {
                         HealthCode.WALLET_NOT_SET,
                         (coin.terms() == null ? "Set payout and wallet" : "Set wallet")
                                 + ", fund that wallet with what the pool's address has received for"
-                                + " them, and restart the pool. If you pay miners yourself, with "
+                                + " them, and " + Reload.advice() + ". If you pay miners yourself, with "
                                 + PAYOUT_PLAN.command().coin(coin.chain()) + " and "
                                 + PAYOUT_PAID.command().coin(coin.chain())
                                 + ", set manualPayments to true.");

@@ -9,6 +9,7 @@ import io.otedama.accounting.Earnings;
 import io.otedama.accounting.EarningsAccount;
 import io.otedama.accounting.EarningsAccounts;
 import io.otedama.internal.Log;
+import io.otedama.operation.Reload;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.upstream.WorkSource;
 import java.util.ArrayList;
@@ -24,8 +25,8 @@ import java.util.Set;
 final class UpstreamAddresses {
     /** What to do about unsettled work at an address that has left the settings. */
     static final String REJOIN_ADVICE =
-            "If an upstream has moved from that address, enter it as that upstream's formerPaysTo, and reload or restart the"
-                    + " pool: the work follows.";
+            "If an upstream has moved from that address, enter it as that upstream's formerPaysTo, and "
+                    + Reload.advice() + ": the work follows.";
 
     private static final Log LOG = Log.of(UpstreamAddresses.class);
 

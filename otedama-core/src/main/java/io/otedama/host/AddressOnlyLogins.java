@@ -2,6 +2,7 @@ package io.otedama.host;
 
 import io.otedama.account.AccountDirectory;
 import io.otedama.health.HealthCode;
+import io.otedama.operation.Reload;
 import io.otedama.spi.Admission;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MinerAuthenticator;
@@ -18,8 +19,8 @@ public final class AddressOnlyLogins implements MinerAuthenticator {
     /** A rejected miner retries far more often than this, so the issue lasts as long as one is trying. */
     private static final Duration REPORTED_FOR = Duration.ofHours(1);
 
-    private static final String REMEDY =
-            "Set accounts.logins to both or names and restart the pool, or let that miner log in with an address.";
+    private static final String REMEDY = "Set accounts.logins to both or names and " + Reload.advice()
+            + ", or let that miner log in with an address.";
 
     private record Attempt(String account, long nanos) {}
 

@@ -11,6 +11,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.StaleVersionException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.operation.Operation;
+import io.otedama.operation.Reload;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -230,7 +231,7 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
                         .anyMatch(change -> change.before() == null
                                 && !change.after().account().isAddress())) {
             warnings.add("Miners cannot log in with these names, unless an authenticator of your own admits them. Set"
-                    + " accounts.logins to names or both, and restart the pool");
+                    + " accounts.logins to names or both, and " + Reload.advice());
         }
         int created =
                 (int) changes.stream().filter(change -> change.before() == null).count();

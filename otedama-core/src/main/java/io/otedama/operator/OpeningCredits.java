@@ -15,6 +15,7 @@ import io.otedama.error.PoolException;
 import io.otedama.funds.Surplus;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
+import io.otedama.operation.Reload;
 import io.otedama.spi.OpeningBalancesRecord;
 import io.otedama.spi.OpeningBalancesRecord.Credit;
 import java.nio.charset.StandardCharsets;
@@ -154,7 +155,7 @@ final class OpeningCredits {
                 .read()
                 .orElseThrow(() -> rejection(
                         "opening balances must be covered by a wallet, and the pool has none for " + ticker(),
-                        "Set wallet, and restart the pool"));
+                        "Set wallet, and " + Reload.advice()));
         long fees = ledger.gate().ask(accounting -> accounting.ledger().balance(AccountTable.POOL, Bucket.PAYABLE));
         long available = Math.min(surplus.spare(), surplus.unexplained() + Math.max(0, fees));
         if (total > available) {

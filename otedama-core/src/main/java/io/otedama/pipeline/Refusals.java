@@ -6,6 +6,7 @@ import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
+import io.otedama.operation.Reload;
 import io.otedama.payout.PayoutBook;
 import io.otedama.payout.ReserveBudget;
 import io.otedama.payout.ReserveUse;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class Refusals {
     /** The remedy for a low or exhausted reserve. The setting alone only declares a deposit. */
     public static final String RESERVE_REMEDY =
-            "Send more coins to the wallet. Raise reserve= in payout by that amount, and restart.";
+            "Send more coins to the wallet. Raise reserve= in payout by that amount, and " + Reload.advice() + ".";
 
     private static final Log LOG = Log.of(Refusals.class);
     private static final String RESERVE = "reserve";
@@ -86,7 +87,7 @@ public final class Refusals {
     private String exhaustedMessage() {
         return EXHAUSTED_MESSAGE
                 + (use.hasParameter()
-                        ? "raise reserve= in payout and restart"
+                        ? "raise reserve= in payout and " + Reload.advice()
                         : "and run " + ReserveUse.DEPOSIT_COMMAND);
     }
 

@@ -7,6 +7,7 @@ import io.otedama.internal.RecentMap;
 import io.otedama.memory.Lease;
 import io.otedama.memory.MemoryBudget;
 import io.otedama.memory.Table;
+import io.otedama.operation.Reload;
 import io.otedama.security.AddressRange;
 import io.otedama.security.RepeatLog;
 import io.otedama.security.Source;
@@ -43,9 +44,8 @@ final class NameRoom {
     private static final long MIN_SUBNET_BYTES = 4 * MIN_ADDRESS_BYTES;
     private static final int MAX_SOURCES = 1_024;
     private static final String COMPONENT = "worker names";
-    private static final String REMEDY =
-            "Raise the heap with -Xmx, or memoryBudget if you have set it, and restart the pool."
-                    + " If the log names an address that is not a farm of yours, ban it.";
+    private static final String REMEDY = "Raise the heap with -Xmx, or memoryBudget if you have set it, and "
+            + Reload.advice() + "." + " If the log names an address that is not a farm of yours, ban it.";
 
     private final RepeatLog log = new RepeatLog(Log.of(WorkerTable.class));
     private final Lease lease;

@@ -13,6 +13,7 @@ import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.JournalEndedException;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
+import io.otedama.operation.Reload;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.snapshot.SnapshotProof.Claim;
 import io.otedama.spi.CoinState;
@@ -137,7 +138,9 @@ public final class SnapshotKeeper implements AutoCloseable {
                             NAME,
                             "snapshots are suspended: the journal has a ledger for " + String.join(", ", unknown)
                                     + ", whose definition is missing; put it back")
-                    .dueTo(HealthCode.CHAIN_DEFINITION_MISSING, "Restore the chain definition file and restart.");
+                    .dueTo(
+                            HealthCode.CHAIN_DEFINITION_MISSING,
+                            "Restore the chain definition file and " + Reload.advice() + ".");
             LOG.warn("{}: {}", NAME, health.detail());
         }
     }

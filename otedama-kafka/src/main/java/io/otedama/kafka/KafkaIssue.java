@@ -1,6 +1,7 @@
 package io.otedama.kafka;
 
 import io.otedama.health.HealthCode;
+import io.otedama.operation.Reload;
 import io.otedama.spi.ComponentHealth;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -16,10 +17,11 @@ enum KafkaIssue {
             "the Kafka broker is unreachable",
             "Check that the broker is running, that this host reaches the address in the kafka setting and the broker's advertised.listeners, and that security.protocol in kafkaProperties matches that listener."),
     INVALID_PROPERTIES(
-            HealthCode.KAFKA_PROPERTIES_INVALID, "Correct kafkaProperties and the files that it names, and restart."),
+            HealthCode.KAFKA_PROPERTIES_INVALID,
+            "Correct kafkaProperties and the files that it names, and " + Reload.advice() + "."),
     AUTHENTICATION(
             HealthCode.KAFKA_AUTHENTICATION_FAILING,
-            "Correct the credentials and certificates in kafkaProperties, and restart."),
+            "Correct the credentials and certificates in kafkaProperties, and " + Reload.advice() + "."),
     DENIED(
             HealthCode.KAFKA_ACCESS_DENIED,
             "Grant regional servers Write on the shares topic and Read on the replies topic, and the main pool the reverse."),

@@ -5,6 +5,7 @@ import io.otedama.error.PoolException;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.operation.Operation;
+import io.otedama.operation.Reload;
 import io.otedama.pool.check.StartCheck;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.settings.PoolOptions;
@@ -81,7 +82,8 @@ final class SettingsWatch {
                     .dueTo(
                             HealthCode.SETTINGS_INVALID,
                             "Run " + Operation.CHECK.command()
-                                    + " and correct what it reports, or undo the change. If it passes, reload or restart the pool.");
+                                    + " and correct what it reports, or undo the change. If it passes, "
+                                    + Reload.advice() + ".");
         } else if (failure.isPresent() && !isFailureOfFile) {
             health = ComponentHealth.degraded(COMPONENT, failure.get().replaceFirst("^\\d+ ", ""))
                     .dueTo(HealthCode.RELOAD_FAILED, "Correct the cause that the log gives, and reload again.");

@@ -8,6 +8,7 @@ import io.otedama.error.ConfigProblem;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.operation.Operation;
+import io.otedama.operation.Reload;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.check.StartCheck;
 import io.otedama.pool.input.ListenAddress;
@@ -95,7 +96,8 @@ public final class StartReport {
             return Optional.of(ComponentHealth.degraded("startup checks", "the log has the error")
                     .dueTo(
                             HealthCode.STARTUP_CHECKS_FAILED,
-                            "Run " + Operation.CHECK.command() + ", fix what it reports, and restart the pool."));
+                            "Run " + Operation.CHECK.command() + ", fix what it reports, and " + Reload.advice()
+                                    + "."));
         }
     }
 

@@ -32,7 +32,8 @@ final class HealthCodesPage {
 
             The console shows each issue with its *detail*, which has the names and amounts, and with commands that are filled
             in for your pool. "If `payments` reports an issue" refers to the health component of that name. The *topics* of a code decide
-            who is [notified](docs/guides/notifications.md) of it.
+            who is [notified](docs/guides/notifications.md) of it. Where a remedy says "reload the pool", the issue has the
+            [command for your pool](docs/guides/restart.md), or asks for a restart if it has none.
 
             A plug-in sets its own code with `ComponentHealth.because(code, cause, remedy)`. Its issues have the topic `components`, or
             `payments` if the component's name begins with that word. In the console, they get the buttons of the commands that

@@ -163,6 +163,8 @@ final class WrittenRemedies extends TreeScanner<Void, Void> {
     private Stream<String> texts(String file, ExpressionTree tree) {
         if (tree instanceof LiteralTree literal && literal.getValue() instanceof String text) {
             return Stream.of(text);
+        } else if (tree instanceof MethodInvocationTree && tree.toString().equals("Reload.advice()")) {
+            return Stream.of("reload the pool"); // The command depends on how the pool runs.
         } else if (tree instanceof BinaryTree sum) {
             return texts(file, sum.getLeftOperand())
                     .limit(1)

@@ -18,6 +18,7 @@ import io.otedama.error.PaymentTooDearException;
 import io.otedama.error.WalletException;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.WalletBehindException;
+import io.otedama.operation.Reload;
 import io.otedama.spi.ComponentHealth;
 import java.nio.file.FileSystemException;
 import java.util.function.Function;
@@ -166,7 +167,7 @@ public enum Obstacle {
     BACKUP(
             HealthCode.PAYMENTS_AWAIT_BACKUP,
             "See the backup's health check; payouts resume by themselves. To pay meanwhile, set another backup.to, or"
-                    + " backup: none, and restart."),
+                    + " backup: none, and " + Reload.advice() + "."),
     DISK(HealthCode.PAYMENT_FILE_UNWRITABLE, "Free disk space in the data directory, and check its permissions."),
     STALLED(
             HealthCode.PAYMENTS_STALLED,

@@ -13,6 +13,7 @@ import static io.otedama.operation.Operation.PAYOUT_RUN;
 import io.otedama.chain.Network;
 import io.otedama.coin.SuspendedTransfers;
 import io.otedama.health.HealthCode;
+import io.otedama.operation.Reload;
 import io.otedama.payment.context.Remedies;
 import io.otedama.spi.AccountIssue.Kind;
 import io.otedama.spi.ComponentHealth;
@@ -63,7 +64,7 @@ enum Problem {
     NO_SCHEME(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_NO_SCHEME,
-            "Set payout again and restart the pool. To end payouts on purpose, set payout to none."),
+            "Set payout again and " + Reload.advice() + ". To end payouts on purpose, set payout to none."),
     NOT_ACCEPTED_UPSTREAM(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_REJECTED_UPSTREAM,
@@ -74,25 +75,26 @@ enum Problem {
             Kind.STALE_TIP,
             HealthCode.TIP_OUTDATED,
             "If node, upstreams or federation reports an issue, apply its remedy. Otherwise restart"
-                    + " the daemon that is behind or remove the upstream that is, and restart the pool."),
+                    + " the daemon that is behind or remove the upstream that is, and " + Reload.advice() + "."),
     NO_WALLET(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_NO_WALLET,
-            "Set wallet for that coin and restart the pool. If you pay miners yourself, set manualPayments to true."),
+            "Set wallet for that coin and " + Reload.advice()
+                    + ". If you pay miners yourself, set manualPayments to true."),
     NO_COINBASE_ROOM(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_COINBASE_FULL,
-            "Set wallet, fund it with what the pool's address has received for miners, and"
-                    + " restart the pool. If you pay the rest yourself, set manualPayments to true."),
+            "Set wallet, fund it with what the pool's address has received for miners, and" + " " + Reload.advice()
+                    + ". If you pay the rest yourself, set manualPayments to true."),
     CANNOT_SIGN(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_CANNOT_SIGN,
-            "Set wallet to one that has its private keys, and restart the pool."),
+            "Set wallet to one that has its private keys, and " + Reload.advice() + "."),
     NO_ADDRESS(Kind.UNPAYABLE, HealthCode.UNPAYABLE_NO_ADDRESS, Remedies::registerOwner),
     SCHEME_REMOVED(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_SCHEME_REMOVED,
-            "Set payout again and restart the pool. To end payouts on purpose, set payout to none."),
+            "Set payout again and " + Reload.advice() + ". To end payouts on purpose, set payout to none."),
     COIN_REMOVED(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_COIN_REMOVED,
@@ -158,7 +160,8 @@ enum Problem {
             Kind.UNPAYABLE,
             HealthCode.FUNDS_OUTFLOW_UNBOOKED,
             "If you did not send it, secure the wallet. If it went to cold storage, add the amount that the detail"
-                    + " names for payments.coldStorage, and restart the pool. Otherwise run the command in the detail; for settled coins, change its --from to pool:settled."),
+                    + " names for payments.coldStorage, and " + Reload.advice()
+                    + ". Otherwise run the command in the detail; for settled coins, change its --from to pool:settled."),
     REWARDS_MISSING(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_REWARDS_MISSING,

@@ -3,6 +3,7 @@ package io.otedama.pool.backup;
 import io.otedama.error.PoolException;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
+import io.otedama.operation.Reload;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.StorePosition;
@@ -182,7 +183,7 @@ final class BackupProgress {
                     .dueTo(
                             HealthCode.BACKUP_BEHIND,
                             "Make the backup's target available; the pool catches up by itself. To pay meanwhile, set"
-                                    + " another backup.to, or backup: none, and restart.");
+                                    + " another backup.to, or backup: none, and " + Reload.advice() + ".");
         }
         if (proofs.isProblem()) {
             return ComponentHealth.degraded(NAME, location + ": " + proofs.describe())

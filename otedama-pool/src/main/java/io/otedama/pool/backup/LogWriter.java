@@ -9,6 +9,7 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
+import io.otedama.operation.Reload;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PoolClock;
@@ -42,7 +43,7 @@ final class LogWriter implements AutoCloseable {
     private static final int KEY_FILES_INTERVAL = 16;
 
     private static final String NEW_BACKUP =
-            "If it was emptied, set backup.to to a new folder or prefix in it, and restart";
+            "If it was emptied, set backup.to to a new folder or prefix in it, and " + Reload.advice();
 
     /** Another writer has claimed the target, so this one must stop. */
     static final class SupersededException extends PoolException {
@@ -153,7 +154,7 @@ final class LogWriter implements AutoCloseable {
         } catch (DamagedObjectException e) { // No base repairs this, because the object may be a newer copy's.
             throw new IOException(
                     e.getMessage() + ". Check backup.key. If it is right, and this is the pool's newest data directory,"
-                            + " set backup.to to a new folder or prefix, and restart",
+                            + " set backup.to to a new folder or prefix, and " + Reload.advice(),
                     e);
         }
         long sequence = end.last().sequence();

@@ -5,6 +5,7 @@ import io.otedama.chain.Address;
 import io.otedama.error.PoolException;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
+import io.otedama.operation.Reload;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
@@ -21,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * removing that key also drops the ledger, with whatever miners are owed in it.
  */
 public final class IgnoredLedger {
-    private static final String REMEDY = "Set payout again and restart the pool. To end payouts on purpose, set payout"
-            + " to none. If that ledger is another pool's, set data to a new directory";
+    private static final String REMEDY =
+            "Set payout again and " + Reload.advice() + ". To end payouts on purpose, set payout"
+                    + " to none. If that ledger is another pool's, set data to a new directory";
 
     private static final Log LOG = Log.of(IgnoredLedger.class);
 

@@ -1,6 +1,7 @@
 package io.otedama.pool.run;
 
 import io.otedama.health.HealthCode;
+import io.otedama.operation.Reload;
 import io.otedama.pool.settings.PoolSize;
 import io.otedama.spi.ComponentHealth;
 import java.util.Locale;
@@ -44,7 +45,7 @@ final class SizeCheck {
         boolean isSmall = configured == PoolSize.SMALL || PoolSize.SMALL.name().equalsIgnoreCase(ofScript);
         return isSmall && connections > MAX_SMALL_CONNECTIONS
                 ? ComponentHealth.degraded("size", connections + " connections on a pool of size small")
-                        .dueTo(HealthCode.SIZE_OUTGROWN, "Set size to standard, and reload or restart the pool.")
+                        .dueTo(HealthCode.SIZE_OUTGROWN, "Set size to standard, and " + Reload.advice() + ".")
                 : null;
     }
 }
