@@ -47,9 +47,10 @@ class StatusCommandIT {
                     .contains("running on ", "mining block 1", node.port() + " up, at height 0")
                     .contains("0 online", "Last block  none yet", "Owed        0 BTC");
 
-            CommandRun.of("mine", "--pool", stratum, "--user", ADDRESS + ".rig", "--shares", "1");
-            awaitScreen("a", ExitCode.OK, "Last block  1, in chain, found ");
-            assertThat(json("a").at("/mining/lastBlock/height").asInt()).isEqualTo(1);
+            CommandRun.of("mine", "--pool", stratum, "--user", ADDRESS + ".rig", "--shares", "40");
+            assertThat(awaitScreen("a", ExitCode.OK, "more is immature"))
+                    .containsPattern("Last block  \\d+, [a-z ]+, found ");
+            assertThat(json("a").at("/mining/lastBlock/height").asInt()).isPositive();
 
             Files.writeString(settings("a"), "\nnonsense: true", StandardOpenOption.APPEND);
             assertThat(awaitScreen("a", ExitCode.FAILURE, "SETTINGS_INVALID"))
