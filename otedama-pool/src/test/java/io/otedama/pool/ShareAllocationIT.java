@@ -61,8 +61,13 @@ class ShareAllocationIT {
     private static final int TOTAL = WARM_UP + ROUNDS * SHARES_PER_ROUND;
 
     /** No share waits for these. They allocate at intervals, which a slow host would add to the result. */
-    private static final List<String> TIMER_THREADS =
-            List.of("otedama-jobs", "otedama-health", "otedama-detection", "otedama-requests", "otedama-backup");
+    private static final List<String> TIMER_THREADS = List.of(
+            "otedama-jobs",
+            "otedama-health",
+            "otedama-detection",
+            "otedama-requests",
+            "otedama-status",
+            "otedama-backup");
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
