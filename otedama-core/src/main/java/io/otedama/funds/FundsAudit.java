@@ -12,6 +12,7 @@ import io.otedama.health.HealthCode;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Log;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.operation.Reload;
 import io.otedama.payment.PayoutHolds;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.WalletAccess;
@@ -129,7 +130,8 @@ public final class FundsAudit implements SurplusSource {
                             "address", address + " does not belong to the payout wallet")
                     .dueTo(
                             HealthCode.FUNDS_ADDRESS_FOREIGN,
-                            "Set address to one of that wallet, and restart the pool. If you fund the wallet yourself, set payments.externalAddress to true.");
+                            "Set address to one of that wallet, and " + Reload.advice()
+                                    + ". If you fund the wallet yourself, set payments.externalAddress to true.");
             LOG.warn("{}: {}. {}", coin.chain().rules().ticker(), issue.detail(), issue.remedy());
             addressHealth = issue;
         }

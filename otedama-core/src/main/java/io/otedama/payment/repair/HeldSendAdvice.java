@@ -15,6 +15,7 @@ import io.otedama.chain.Network;
 import io.otedama.internal.Plurals;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
+import io.otedama.operation.Reload;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.context.PaymentContext;
@@ -120,7 +121,7 @@ final class HeldSendAdvice {
         }
         String coldStorage = "if it went to cold storage, set payments.coldStorage to "
                 + unit.format(
-                        declared - unmatched + outflow.sent(), network.rules().ticker()) + " and restart the pool";
+                        declared - unmatched + outflow.sent(), network.rules().ticker()) + " and " + Reload.advice();
         long fees = ledger.query(accounting -> accounting.ledger().balance(AccountTable.POOL, Bucket.PAYABLE));
         if (unmatched > 0) {
             return "no transaction explains the last "
