@@ -11,6 +11,7 @@ import io.otedama.funds.FundsReading.Scan;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Log;
+import io.otedama.internal.WalletBehindException;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.operation.Reload;
 import io.otedama.payment.PayoutHolds;
@@ -106,9 +107,14 @@ public final class FundsAudit implements SurplusSource {
 
     /** Compares the wallet with the ledger as it is; empty while a pending payment has lost an input. */
     public Optional<Surplus> surplusUnlessConflicted(WalletAccess access) {
-        return WalletFunds.hasConflict(access.wallet(), coin.openPayments())
-                ? Optional.empty()
-                : Optional.of(Surplus.read(coin, access.wallet(), access.funds()));
+        if (WalletFunds.hasConflict(access.wallet(), coin.openPayments())) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Surplus.read(coin, access.wallet(), access.funds()));
+        } catch (WalletBehindException balanceUnknown) {
+            return Optional.empty();
+        }
     }
 
     private Surplus surplus(WalletAccess access) {
