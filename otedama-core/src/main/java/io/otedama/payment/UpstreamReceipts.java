@@ -47,6 +47,9 @@ final class UpstreamReceipts {
     private final boolean hasSigner;
     private long nextRescanNs;
 
+    /** The confirmations of the oldest unverified receipt, which must stay in the recent part of the history. */
+    private int unverifiedDepth;
+
     UpstreamReceipts(PaymentContext context, SendsNotInJournal sends, boolean hasSigner) {
         this.hasSigner = hasSigner;
         this.sends = sends;
@@ -70,7 +73,8 @@ final class UpstreamReceipts {
         }
         long now = context.clock().nanoTime();
         boolean isRescan = now - nextRescanNs >= 0;
-        int recentDepth = Collections.max(maturities.values()) + context.confirmations() + EXTRA_DEPTH;
+        int finalDepth = Collections.max(maturities.values()) + context.confirmations();
+        int recentDepth = Math.max(finalDepth, unverifiedDepth) + EXTRA_DEPTH;
         List<WalletReceipt> newReceipts = newAndFinal(
                 context.wallet().receipts(maturities.keySet(), isRescan ? Integer.MAX_VALUE : recentDepth), maturities);
         List<WalletReceipt> unverified = newAndFinal(context.wallet().unverifiedReceipts(), maturities);
@@ -90,16 +94,16 @@ final class UpstreamReceipts {
             journal(receipt);
             distributeMatchable();
         }
+        if (isRescan) {
+            nextRescanNs = now + RESCAN_INTERVAL.toNanos();
+        }
+        unverifiedDepth = unverified.isEmpty() ? 0 : unverified.get(0).confirmations();
         if (!unverified.isEmpty()) {
-            nextRescanNs = now; // It must not drop out of the recent part of the history.
             return Optional.of(
                     "upstream payment " + unverified.get(0).txid()
                             + " is already spent, and the wallet's node cannot read its block "
                             + unverified.get(0).block()
                             + " to verify it. Allow getblock there; if the node has pruned that block, reindex it without pruning");
-        }
-        if (isRescan) {
-            nextRescanNs = now + RESCAN_INTERVAL.toNanos();
         }
         return Optional.empty();
     }

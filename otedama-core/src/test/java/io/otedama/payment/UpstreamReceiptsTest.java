@@ -184,6 +184,17 @@ class UpstreamReceiptsTest {
     }
 
     @Test
+    void anUnverifiedReceiptIsReadAgainWithoutTheHistoryBeforeIt() {
+        confirm(BLOCK, false, 3);
+        rig.wallet.unverified.add(new WalletReceipt(hash(4), ADDRESS, 50, hash(5), HEIGHT, 0, false, 5_000));
+        rig.round();
+
+        rig.round();
+
+        assertThat(rig.wallet.receiptDepth).isBetween(5_001, 6_000);
+    }
+
+    @Test
     void aLostReceiptStopsSettlements() throws Exception {
         rig.bootWithNewestRules();
         NamedAccounts accounts = new NamedAccounts(rig);

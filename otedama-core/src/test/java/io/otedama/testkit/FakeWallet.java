@@ -77,6 +77,9 @@ public final class FakeWallet implements Wallet {
 
     public final List<WalletReceipt> unverified = new ArrayList<>();
 
+    /** How many blocks the latest read of incoming payments asked for. */
+    public volatile int receiptDepth;
+
     /** The addresses that it reports as its own. */
     public final Set<String> ownAddresses = new HashSet<>();
 
@@ -783,6 +786,7 @@ public final class FakeWallet implements Wallet {
 
     @Override
     public synchronized List<WalletReceipt> receipts(Set<String> addresses, int depth) {
+        receiptDepth = depth;
         return List.copyOf(incoming.values());
     }
 
