@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.Reconciliation.ManualPayment;
 import io.otedama.account.Account;
+import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CoinbaseClaims;
 import io.otedama.accounting.LedgerReplay;
 import io.otedama.chain.Hash256;
@@ -24,9 +25,11 @@ import io.otedama.payout.PayoutSchemes;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSigner.Reward;
 import io.otedama.testkit.FakeSigner;
 import io.otedama.testkit.SmppsScheme;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -220,6 +223,28 @@ class ReconciledSchemesTest {
         assertThat(sheet.notes())
                 .filteredOn(note -> note.contains(block.toString()))
                 .hasSize(isOwnBlock ? 1 : 0);
+    }
+
+    @Test
+    void aRewardThatWasBookedAsADepositIsNotDividedAgainUnasked() {
+        rig.hasWallet = false;
+        rig.tip = hash(BOUNDARY);
+        backUp("prop:fee=10%");
+        long boot = rig.gate().ask(Accounting::bootNumber);
+        Hash256 block = rig.extendChain(RestoreRig.POOL, REWARD);
+        rig.restore();
+        rig.treasury().deposit(new Deposit(RestoreRig.FEE, REWARD, "lost-blocks"));
+        rig.approve(rig.sheet(new Reconciliation.AccountEdit(ALICE, 9 * COIN, null)));
+        rig.wallet.fund(REWARD);
+        rig.wallet.listReward(
+                new WalletReceipt(block, RestoreRig.POOL, REWARD, block, rig.height, rig.now(), true, 500),
+                ByteBuffer.allocate(30).put(new byte[] {1, 9, 20}).putLong(boot).array());
+
+        rig.hasWallet = true;
+        rig.start();
+        rig.coin().accounting().fundsAudit().request().join();
+
+        assertThat(rig.sheet().problems()).singleElement().asString().contains("booked it as a deposit");
     }
 
     @ParameterizedTest

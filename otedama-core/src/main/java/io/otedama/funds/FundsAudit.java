@@ -105,7 +105,7 @@ public final class FundsAudit implements SurplusSource {
         return payouts.inspect(access -> rewards.list(access.wallet(), depth));
     }
 
-    /** Compares the wallet with the ledger as it is; empty while a pending payment has lost an input. */
+    /** Compares the wallet with the ledger as it is; empty while a pending payment has lost an input, or the balance is unknown. */
     public Optional<Surplus> surplusUnlessConflicted(WalletAccess access) {
         if (WalletFunds.hasConflict(access.wallet(), coin.openPayments())) {
             return Optional.empty();

@@ -77,6 +77,7 @@ final class Sheet {
         waitForBlocksThatWouldReopen();
         checkParts();
         checkFunds();
+        checkIncomeIsNew();
         addNotes();
         addNotesOnEarlierRestores();
     }
@@ -131,6 +132,20 @@ final class Sheet {
                     + " proposal, and the pool's own accounts would lack " + coin.format(-poolsOwn)
                     + ". Lower them, or "
                     + (coin.payouts() == null ? "book a deposit first." : "send that amount to the wallet."));
+        }
+    }
+
+    /** A reward that the pool could not see, as when it had no wallet, may be in the ledger as a deposit already. */
+    private void checkIncomeIsNew() {
+        if (ledger.approvals > 0
+                && wallet != null
+                && !edits.parts.containsKey(PoolAccounts.FEE)
+                && period.income.rewards().stream().anyMatch(reward -> reward.amount() / 2 < -wallet.difference())) {
+            findings.problem(
+                    "The wallet lacks the coins of this income. If you have booked it as a deposit and credited its"
+                            + " miners, give all of it to " + PoolAccounts.FEE
+                            + ", and book that as a withdrawal afterwards. In any"
+                            + " case, fill the part of " + PoolAccounts.FEE + ".");
         }
     }
 

@@ -190,7 +190,9 @@ final class TargetFaults {
     }
 
     private void requireOpenRestore() {
-        if (expectsOpenRestore) {
+        if (expectsOpenRestore && world.coin().isCatchingUp()) {
+            world.after(1, this::requireOpenRestore); // The pool judges nothing by a wallet that is behind.
+        } else if (expectsOpenRestore) {
             expectsOpenRestore = false;
             world.time()
                     .runWithTimers(() -> assertThat(SimulatedTime.waitFor(this::reportsGap, SimulatedTime.PATIENCE))
