@@ -3,6 +3,7 @@ package io.otedama.block;
 import io.otedama.chain.Hash256;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.RecentMap;
+import io.otedama.operation.Reload;
 import io.otedama.spi.ComponentHealth;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -64,7 +65,7 @@ final class UnsubmittedBlocks {
                         latest.isRetried
                                 ? "Search the log for the block's hash, and fix the error shown there, usually at the node or a"
                                         + " proxy in front of it. The pool then resubmits the block by itself."
-                                : "Search the log for the block's hash, fix the error shown there, and restart the pool."
-                                        + " This block cannot be resubmitted.");
+                                : "Search the log for the block's hash, fix the error shown there, and "
+                                        + Reload.advice() + "." + " This block cannot be resubmitted.");
     }
 }

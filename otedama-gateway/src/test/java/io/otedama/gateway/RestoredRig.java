@@ -80,8 +80,9 @@ final class RestoredRig implements AutoCloseable {
         wallet.fund(140_000_000 + furtherMiners * 100_000L);
         paymentToAlice = send(RigPool.ALICE, 150_000_000);
         send(SHARED_ADDRESS, 60_000_000);
+        wallet.reportsHeights = true;
+        wallet.mine(1);
         if (hasUnconfirmedWithdrawal) {
-            wallet.reportsHeights = true;
             send(FakeAddresses.of(7), 1_000_000);
         }
         PaymentPolicy policy = PaymentPolicy.defaults().withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofSeconds(1));
@@ -130,7 +131,6 @@ final class RestoredRig implements AutoCloseable {
     void revealPaymentWithoutPayees(long amount) {
         synchronized (wallet) {
             Hash256 txid = send(miner(0), amount);
-            wallet.reportsHeights = true;
             wallet.payeesUnknown.add(txid);
             wallet.amountsSent.put(txid, amount);
             wallet.mine(1);

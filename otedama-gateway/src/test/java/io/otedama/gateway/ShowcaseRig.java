@@ -272,6 +272,7 @@ final class ShowcaseRig implements AutoCloseable {
                                 address(customer.name()).script(),
                                 Math.round(customer.satsPerDay() * (DAYS - 1) * 0.9683)))
                         .toArray(PaymentOutput[]::new));
+        wallet.reportsHeights = true;
         wallet.mine(6);
         receive(lastMidnight);
         journal.append(PaymentNoteRecord.restored(now));

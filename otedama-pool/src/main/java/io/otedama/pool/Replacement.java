@@ -106,7 +106,7 @@ final class Replacement implements AutoCloseable {
         Path journal = DataDirectory.JOURNAL.in(data);
         SecondPoolCheck secondPool = new SecondPoolCheck(data, options.written("data"));
         secondPool.run();
-        ReloadFiles.sourceOfData(options).ifPresent(secondPool::rejectEditOf);
+        Optional.ofNullable(options.file()).map(Path::toAbsolutePath).ifPresent(secondPool::rejectEditOf);
         if (!lock.acquire(stop)) {
             return false;
         }

@@ -53,7 +53,7 @@ final class SecondPoolCheck {
     /**
      * Outside a service, only the settings file shows that a pool in another directory is the one to replace.
      *
-     * @param settings the file that names {@code data}
+     * @param settings this pool's file
      * @throws ConfigurationException if a pool has taken another directory from that file
      */
     void rejectEditOf(Path settings) {

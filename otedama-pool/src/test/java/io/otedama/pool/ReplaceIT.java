@@ -99,6 +99,9 @@ class ReplaceIT {
                     assertThat(edited.err())
                             .contains("is running in " + data.resolve("old").toRealPath());
                 }
+                CommandRun option =
+                        CommandRun.of("run", "--replace", "--config", file.toString(), "--data=" + data.resolve("new"));
+                assertThat(option.exitCode()).as(option.err()).isEqualTo(ExitCode.CONFIGURATION);
                 assertThat(data.resolve("new")).doesNotExist();
 
                 Path another = Files.copy(file, data.resolve("another.yaml"));

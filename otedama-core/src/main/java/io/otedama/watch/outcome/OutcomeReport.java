@@ -1,6 +1,7 @@
 package io.otedama.watch.outcome;
 
 import io.otedama.health.HealthCode;
+import io.otedama.operation.Reload;
 import io.otedama.spi.AccountIssue;
 import io.otedama.spi.ComponentHealth;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ public record OutcomeReport(
     OutcomeReport outdatedBy(Throwable failure) {
         ComponentHealth failed = health.saying(
                         ComponentHealth.Status.DEGRADED, "the last evaluation failed: " + failure)
-                .dueTo(HealthCode.OUTCOME_CHECKS_FAILING, "Look up the error in the log, and restart the pool.");
+                .dueTo(HealthCode.OUTCOME_CHECKS_FAILING, "Look up the error in the log, and " + Reload.advice() + ".");
         return new OutcomeReport(failed, issuesByTicker, atStake);
     }
 }

@@ -28,7 +28,7 @@ enum Problem {
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_SHARES_REJECTED,
             "If pipeline, journal or reserve reports an issue, apply its remedy. Otherwise"
-                    + " make sure that the pool's data directory is writable, and restart the pool."),
+                    + " make sure that the pool's data directory is writable, and " + Reload.advice() + "."),
     DROPPED(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_SHARES_DROPPED,
@@ -37,7 +37,7 @@ enum Problem {
     EXPIRED(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_SHARES_STALE,
-            "If work, node or upstreams reports an issue, apply its remedy. Otherwise restart the pool."),
+            "If work, node or upstreams reports an issue, apply its remedy. Otherwise " + Reload.advice() + "."),
     INVALID_HEADER(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_INVALID_HEADERS,
@@ -51,7 +51,7 @@ enum Problem {
     NOT_IN_LEDGER(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_NOT_IN_LEDGER,
-            "Restart the pool, which rebuilds the ledger from the journal. If this recurs, report a bug."),
+            "To rebuild the ledger from the journal, " + Reload.advice() + ". If this recurs, report a bug."),
     NOT_BOOKED(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_REGION_UNBOOKED,
@@ -110,12 +110,13 @@ enum Problem {
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_UPSTREAM_OVERDUE,
             "If earnings reports an issue, apply its remedy. But if the wallet has received a payment that "
-                    + LEDGER_EARNINGS.command() + " does not list, restart the pool instead of writing that work off."),
+                    + LEDGER_EARNINGS.command() + " does not list, " + Reload.advice()
+                    + " instead of writing that work off."),
     OVERDUE(
             Kind.OVERDUE,
             HealthCode.OVERDUE_BALANCES,
             "If payments reports an issue, apply its remedy. Otherwise check"
-                    + " that the wallet has spendable funds, and restart the pool."),
+                    + " that the wallet has spendable funds, and " + Reload.advice() + "."),
     NOT_APPROVED(
             Kind.OVERDUE,
             HealthCode.OVERDUE_APPROVAL,
@@ -131,7 +132,7 @@ enum Problem {
             Kind.OVERDUE,
             HealthCode.OVERDUE_CONFIRMATION,
             "If payments reports an issue, apply its remedy. Otherwise check that the wallet"
-                    + " which made the payment is configured and synchronised, and restart the pool."),
+                    + " which made the payment is configured and synchronised, and " + Reload.advice() + "."),
     LEDGER_UNRESPONSIVE(
             Kind.OVERDUE,
             HealthCode.LEDGER_UNRESPONSIVE,

@@ -17,7 +17,10 @@ import io.otedama.pool.run.PoolAssembly;
 import io.otedama.pool.run.PoolRun;
 import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.status.PoolStatus;
+import io.otedama.pool.status.StatusResponder;
 import io.otedama.stratum.client.MinerCounts;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +67,10 @@ final class Demo extends DemoRun {
             List<MergedCoinStatus> merged = List.of();
             PoolSnapshot first = null;
             PoolSnapshot last = null;
-            try (run;
+            Path data = pool.data();
+            StatusResponder status = data == null ? null : StatusResponder.start(data, () -> PoolStatus.of(run.pool()));
+            try (status;
+                    run;
                     regions) {
                 if (run.start() && regions.start(pool, output, stop)) {
                     first = run.pool().snapshot();

@@ -28,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  * @param options the pool's settings, with the node's
  */
 record Simulation(SimulatedNode node, PoolOptions options) {
-    /** Under the data directory, which thus stays new for the real pool. */
-    private static final String DIRECTORY = "simulation";
-
     /** The keys that name a real daemon, coin, pool or store. */
     private static final List<String> REAL_KEYS = List.of(
             "nodes",
@@ -59,7 +56,7 @@ record Simulation(SimulatedNode node, PoolOptions options) {
         Path real = given == null && pays ? DataDirectory.DEFAULT_PATH : given;
         requireNothingReal(root, parts, real);
 
-        Path data = real == null ? null : real.resolve(DIRECTORY);
+        Path data = real == null ? null : DataDirectory.simulation(real);
         SimulatedNode node =
                 new SimulatedNode(miners, Objects.requireNonNullElse(root.exact("minerPassword"), "x"), data);
         return SafeClose.onFailure(node, () -> {

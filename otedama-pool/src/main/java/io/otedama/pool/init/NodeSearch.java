@@ -232,7 +232,7 @@ final class NodeSearch {
         private static final long serialVersionUID = 1;
 
         UnsupportedChain(NodeEndpoint node, String remedy) {
-            super("the node at " + node.name() + " is on a chain that is not built in", remedy, null);
+            super("the node at " + node.name() + " is on another chain than those that Otedama knows", remedy, null);
         }
     }
 }

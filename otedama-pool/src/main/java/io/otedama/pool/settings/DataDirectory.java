@@ -143,6 +143,10 @@ public enum DataDirectory {
             throw new ConfigurationException(
                     "--data", data + " contains several demo pools", "Name one of them, such as " + demoPool(data, 0));
         }
+        if (!Files.isDirectory(journal) && Files.isDirectory(JOURNAL.in(simulation(data)))) {
+            throw new ConfigurationException(
+                    "--data", data + " contains only a simulated pool", "Name its directory, " + simulation(data));
+        }
         if (!Files.isDirectory(journal)) {
             throw new ConfigurationException(
                     "--data",
@@ -236,5 +240,10 @@ public enum DataDirectory {
     /** Returns the data directory of one of a demo's pools, by zero-based index. */
     public static Path demoPool(Path data, int index) {
         return data.resolve("pool-" + (index + 1));
+    }
+
+    /** Returns the directory of a simulated pool, which leaves the data directory itself new for the real one. */
+    public static Path simulation(Path data) {
+        return data.resolve("simulation");
     }
 }

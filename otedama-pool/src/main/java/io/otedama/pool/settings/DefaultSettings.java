@@ -97,7 +97,7 @@ public record DefaultSettings(Path file, boolean isInstalled) {
         throw new ConfigurationException(
                 "--data",
                 "is missing",
-                "Name the pool's data directory with --data or OTEDAMA_DATA, or its settings with --config");
+                "Name the pool's data directory with --data or OTEDAMA_DATA, or with --config the settings that set data");
     }
 
     static Section section(Map<String, Object> values, Map<String, String> variables) {

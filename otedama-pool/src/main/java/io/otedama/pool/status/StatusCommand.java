@@ -10,6 +10,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -39,7 +40,9 @@ public final class StatusCommand extends DirectoryCommand implements ReadingComm
     protected int run() {
         StatusResponse response;
         try {
-            response = ask(StatusFiles.in(data()));
+            Path simulation = DataDirectory.simulation(data());
+            boolean isSimulated = Files.notExists(DataDirectory.JOURNAL.in(data())) && Files.isDirectory(simulation);
+            response = ask(StatusFiles.in(isSimulated ? simulation : data()));
         } catch (IOException e) {
             String remedy =
                     e instanceof AccessDeniedException ? ". Run the command as the pool's user, with sudo -u" : "";
@@ -72,7 +75,7 @@ public final class StatusCommand extends DirectoryCommand implements ReadingComm
                         ExitCode.FAILURE,
                         "unresponsive",
                         "A process is using " + data() + ", but has not responded within " + TIMEOUT.toSeconds()
-                                + " s. See its log. The demo and earlier releases report no status.");
+                                + " s. See its log. Earlier releases report no status.");
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
@@ -86,7 +89,8 @@ public final class StatusCommand extends DirectoryCommand implements ReadingComm
 
     private boolean isRunning(StatusFiles files) throws IOException {
         try {
-            if (HeldFile.isHeld(files.lock())) {
+            // During a reload, there is a moment in which neither process has the other locks.
+            if (HeldFile.isHeld(DataDirectory.REPLACEMENT_LOCK.in(data())) || HeldFile.isHeld(files.lock())) {
                 return true;
             }
         } catch (NoSuchFileException e) {

@@ -63,7 +63,8 @@ final class StatusScreen {
                 "Last block",
                 block == null
                         ? "none yet"
-                        : block.height() + ", " + block.status().replace('_', ' ') + ", found "
+                        : block.height() + ", "
+                                + block.status().replace('_', ' ') + ", "
                                 + age(nowMillis - block.epochMillis()));
     }
 

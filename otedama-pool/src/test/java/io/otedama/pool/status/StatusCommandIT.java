@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Network;
+import io.otedama.error.PoolException;
 import io.otedama.internal.Directories;
+import io.otedama.internal.HeldFile;
 import io.otedama.node.FakeNode;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
@@ -15,6 +17,7 @@ import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.stratum.client.StratumClient;
@@ -49,7 +52,7 @@ class StatusCommandIT {
 
             CommandRun.of("mine", "--pool", stratum, "--user", ADDRESS + ".rig", "--shares", "40");
             assertThat(awaitScreen("a", ExitCode.OK, "more is immature"))
-                    .containsPattern("Last block  \\d+, [a-z ]+, found ");
+                    .containsPattern("Last block  \\d+, [a-z ]+, ");
             assertThat(json("a").at("/mining/lastBlock/height").asInt()).isPositive();
 
             Files.writeString(settings("a"), "\nnonsense: true", StandardOpenOption.APPEND);
@@ -128,6 +131,37 @@ class StatusCommandIT {
                         .contains("Pool        starting");
                 assertThat(pool.out()).isEmpty();
             }
+        }
+    }
+
+    @Test
+    void aPoolIsNotStoppedBetweenTheTwoProcessesOfAReload() throws Exception {
+        Path data = Files.createDirectory(directory.resolve("a"));
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
+                HeldFile reload = HeldFile.acquire(DataDirectory.REPLACEMENT_LOCK.in(data), PoolException::new);
+                CommandThread status = CommandThread.start("status", "--json", data("a"))) {
+            await().until(() -> Files.exists(StatusFiles.in(data).requested())
+                    || !status.out().isEmpty());
+            try (CommandThread pool = run("a", node.url(), "payout: solo")) {
+                assertThat(status.awaitExit()).isNotEqualTo(ExitCode.STOPPED);
+            }
+        }
+    }
+
+    @Test
+    void aSimulatedPoolAndTheDemoRespondToo() throws Exception {
+        try (Otedama pool = Otedama.builder()
+                .simulate()
+                .data(directory.resolve("a"))
+                .listen("127.0.0.1:0")
+                .noDashboard()
+                .start()) {
+            assertThat(json("a").path("state").asText()).isEqualTo("running");
+        }
+        try (CommandThread demo =
+                CommandThread.start("demo", "--listen=127.0.0.1:0", "--http=off", "--miners=0", data("b"))) {
+            demo.awaitPort();
+            assertThat(json("b").path("state").asText()).isIn("starting", "running");
         }
     }
 
