@@ -19,6 +19,7 @@ import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.ReconciliationRecord;
+import io.otedama.spi.WalletListingRecord;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.InMemoryQueryStore;
@@ -83,7 +84,11 @@ final class RestoredRig implements AutoCloseable {
         wallet.reportsHeights = true;
         wallet.mine(1);
         if (hasUnconfirmedWithdrawal) {
-            send(FakeAddresses.of(7), 1_000_000);
+            // The run that opened the restore has seen it. Otherwise the sheet would ask whether it was made since.
+            Hash256 withdrawal = send(FakeAddresses.of(7), 1_000_000);
+            restored.append(
+                    WalletListingRecord.sighting(System.currentTimeMillis(), RESTORE_HEIGHT, withdrawal, false));
+            restored.flush();
         }
         PaymentPolicy policy = PaymentPolicy.defaults().withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofSeconds(1));
         pool = new RigPool(
