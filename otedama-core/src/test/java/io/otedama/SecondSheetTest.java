@@ -225,6 +225,7 @@ class SecondSheetTest {
         rig.loseBlock(10 * COIN, Map.of());
         rig.approve(rig.sheet(new AccountEdit(ALICE, 0, 2 * COIN), new AccountEdit(BOB, 0, 7 * COIN)));
 
+        rig.wallet.fund(10 * COIN);
         rig.reward(LOST_HEIGHT + 1, 10 * COIN);
         rig.approve(rig.sheet());
 

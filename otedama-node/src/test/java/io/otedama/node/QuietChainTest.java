@@ -58,7 +58,8 @@ class QuietChainTest {
             List<JsonRpcClient> clients = List.of(wallet, tool);
             for (int i = 0; i < 8; i++) {
                 JsonRpcClient client = clients.get(i % 2);
-                callers.execute(() -> client.call("listunspent"));
+                // A future keeps the failure of an abandoned call from reaching the next test as an uncaught exception.
+                var unused = callers.submit(() -> client.call("listunspent"));
             }
             await().atMost(SOON).until(() -> fake.maxConcurrentCalls() == MAX_CONCURRENT_CALLS);
             int polls = fake.calls("getblockchaininfo");
@@ -87,7 +88,7 @@ class QuietChainTest {
             node.templates().subscribe(recorder);
             node.start();
             for (int i = 0; i < 4; i++) {
-                callers.execute(() -> wallet.call("fundrawtransaction"));
+                var unused = callers.submit(() -> wallet.call("fundrawtransaction"));
             }
             await().atMost(SOON).until(() -> fake.calls("fundrawtransaction") > 0);
 
