@@ -348,7 +348,7 @@ public final class Accounting implements AutoCloseable {
         job.wrap(record);
         if (job.hasTemplate()) {
             state.schemes.onJob(job);
-            if (job.isUpstream()) {
+            if (job.isUpstream() || state.rules.valuesWorkByOwnJobs()) {
                 state.earnings.onJob(job);
             }
         }

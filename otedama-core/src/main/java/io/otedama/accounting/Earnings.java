@@ -123,7 +123,7 @@ public final class Earnings {
         bySlot[record.slot()] = account;
     }
 
-    /** @param job an upstream job that carries a template of the pool's own node */
+    /** @param job a job that carries a template of the pool's own node */
     void onJob(JobRecord job) {
         WorkPrice price = new WorkPrice(job.networkWork(), job.coinbaseValue());
         for (EarningsAccount account : index.list()) {

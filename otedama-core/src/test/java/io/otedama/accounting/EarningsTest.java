@@ -122,6 +122,26 @@ class EarningsTest {
         assertThat(rig.account().unsettledDays()).containsOnly(entry(FIRST_DAY + 1, 1_300L));
     }
 
+    @Test
+    void workBeforeTheFirstTemplateIsPaidIfThePoolThenMinesOnlyForItself() {
+        EarningsRig rig = mineForTwoDaysWithoutTemplate(new AccountingRig());
+
+        rig.ledger.job(EarningsRig.BITS, REWARD);
+        rig.receive(26, 300, false);
+
+        assertThat(List.of(rig.payable("alice"), rig.payable("bob"))).containsExactly(100L, 200L);
+        assertThat(rig.account().unsettledDays()).containsOnly(entry(FIRST_DAY + 1, 1_000L));
+    }
+
+    @Test
+    void journalOfAReleaseValuesWorkOnlyByUpstreamJobs() {
+        EarningsRig rig = mineForTwoDaysWithoutTemplate(AccountingRig.ofFormat(BootRecord.FORMAT_REGIONS));
+
+        rig.ledger.job(EarningsRig.BITS, REWARD);
+
+        assertThat(rig.account().unsettledDays()).isEmpty();
+    }
+
     private static EarningsRig mineForTwoDaysWithoutTemplate(AccountingRig ledger) {
         EarningsRig rig = new EarningsRig(ledger, "pplns", "daily");
         rig.jobWithoutTemplate();
