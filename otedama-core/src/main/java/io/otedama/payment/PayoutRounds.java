@@ -138,8 +138,10 @@ final class PayoutRounds {
             broadcastCheck.reservedUtxos().unlockLeftovers();
             Optional<Occurrence> conflict = settlement.settle();
             paymentProblems = settlement.problems().stream().reduce(Occurrence::and);
-            Optional<Occurrence> hold =
-                    operatorHold.describe().map(this::withUnrecordedSends).or(() -> conflict);
+            Optional<Occurrence> hold = operatorHold
+                    .describe()
+                    .map(pause -> withWalletProblems(pause, conflict))
+                    .or(() -> conflict);
             stuck = paymentProblems;
             hold.ifPresent(this::setHeld);
             Optional<Occurrence> problem = hold.isPresent()
@@ -271,10 +273,19 @@ final class PayoutRounds {
         }
     }
 
-    /** A pause can last for days, and must not hide that the wallet has paid a miner's address. */
-    private Occurrence withUnrecordedSends(Occurrence hold) {
-        if (hold.obstacle() == Obstacle.OPERATOR
-                && broadcastCheck.comparison().sends().isDecisionOverdue()
+    /**
+     * A pause can last for days, and must not hide that a payment's input was spent elsewhere, or that the wallet has paid a
+     * miner's address. As without a pause, the input comes first, because its spender may be that very transaction.
+     */
+    private Occurrence withWalletProblems(Occurrence hold, Optional<Occurrence> conflict) {
+        if (hold.obstacle() != Obstacle.OPERATOR) {
+            return hold;
+        }
+        if (conflict.isPresent() && conflict.get().obstacle() == Obstacle.SPENT_ELSEWHERE) {
+            return Obstacle.SPENT_ELSEWHERE.withDetail(
+                    join(hold.detail(), conflict.get().detail()));
+        }
+        if (broadcastCheck.comparison().sends().isDecisionOverdue()
                 && !ledger.restore().isUnreconciled()) {
             try {
                 broadcastCheck.comparison().checkForPending();

@@ -102,6 +102,22 @@ class PayoutHealthTest {
         assertDegraded("spent elsewhere", "payout cancel");
     }
 
+    @Test
+    void aPauseDoesNotHideAUtxoSpentElsewhere() {
+        rig.dueRound();
+        rig.wallet.restart();
+        rig.wallet.spendElsewhere(PaymentTransactions.inputs(rig.pendingTransaction()));
+        rig.run.hold("audit");
+
+        assertThat(rig.round().reason()).contains("held by the operator: audit", "an input of payment 1");
+        assertThat(rig.run.health().code()).isEqualTo("PAYMENT_INPUT_SPENT");
+
+        rig.wallet.mine(3);
+        assertThat(rig.runCommand(run -> run.cancel(1)).reason())
+                .contains("held by the operator: audit")
+                .doesNotContain("spent elsewhere");
+    }
+
     /** New payments are still made. */
     @Test
     void reportsPaymentThatDoesNotConfirm() {

@@ -25,12 +25,12 @@ public final class PayoutHolds implements Feature {
         world.on(World.Hook.STARTED, this::checkHolds);
         world.on(World.Hook.RESTORED, held::clear); // The backup decides whether there is a hold.
 
-        world.operator().on(HealthCode.PAYMENTS_PAUSED, issue -> {
+        world.operator().on(HealthCode.PAYMENTS_PAUSED, issue -> resume(world.coinOf(issue)));
+        // Health reports a pause as a part of this issue.
+        world.operator().on(HealthCode.PAYMENT_INPUT_SPENT, issue -> {
             Coin coin = world.coinOf(issue);
-            world.note("the operator resumes the payouts of " + coin.name());
-            PayoutRun payouts = payouts(coin);
-            if (world.operator().attempt(payouts::release)) {
-                held.remove(coin);
+            if (payouts(coin).isHeldByOperator()) {
+                resume(coin);
             }
         });
         world.operator().on(HealthCode.PAYMENTS_HELD_BY_POOL, issue -> {
@@ -43,6 +43,13 @@ public final class PayoutHolds implements Feature {
                 held.remove(coin);
             }
         });
+    }
+
+    private void resume(Coin coin) {
+        world.note("the operator resumes the payouts of " + coin.name());
+        if (world.operator().attempt(payouts(coin)::release)) {
+            held.remove(coin);
+        }
     }
 
     private void holdAndKill(Coin coin) {
