@@ -7,8 +7,10 @@ import static io.otedama.RestoreRig.POOL;
 import static io.otedama.RestoreRig.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.Reconciliation.Attribution;
 import io.otedama.Reconciliation.Kind;
 import io.otedama.Reconciliation.TransactionEdit;
+import io.otedama.account.Payout;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.HistoryGap;
 import io.otedama.spi.BlockRecord;
@@ -126,21 +128,58 @@ class MisplacedRestoreTest {
 
     @Test
     void aRegionalBlockAboveTheTipOfAnIsolatedNodeIsNotPaidAgain() {
+        backUpWithRegionsAndStop();
+        Hash256 txid = losePaymentAfterRegionalBlock(11 * COIN);
+
+        rig.approve(rig.sheet(asPayment(txid)));
+
+        assertThat(List.of(rig.payable(ALICE), rig.payable(RestoreRig.FEE))).containsOnly(0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theTotalsOfASharedAddressDoNotShowThatAnAccountWasPaidEarly(boolean isRestoredAgain) {
+        rig.register("ann", Payout.to(ALICE));
+        rig.credit("ann", 2 * COIN);
+        backUpWithRegionsAndStop();
+        Hash256 first = rig.send(ALICE, 3 * COIN, 0);
+        Hash256 second = losePaymentAfterRegionalBlock(10 * COIN);
+        if (isRestoredAgain) {
+            rig.height += 200;
+            rig.mark();
+        }
+
+        rig.approve(rig.sheet(
+                asPayment(first),
+                asPayment(second),
+                new Attribution(ALICE, "ann", 2 * COIN),
+                new Attribution(ALICE, ALICE, 11 * COIN)));
+
+        assertThat(List.of(rig.payable(ALICE), rig.payable("ann"), rig.payable(RestoreRig.FEE)))
+                .containsOnly(0L);
+    }
+
+    private void backUpWithRegionsAndStop() {
         rig.gate()
                 .write(RegionNoteRecord.of(rig.now(), RegionNoteRecord.Kind.ADDRESS, POOL, RegionNoteRecord.Span.NONE));
         rig.backUp();
         rig.pool.close();
-        rig.wallet.fund(11 * COIN);
+    }
+
+    /** The restored pool books the block's ten coins again, on a node that lacks it. */
+    private Hash256 losePaymentAfterRegionalBlock(long amount) {
+        rig.wallet.fund(amount);
         rig.wallet.mine(150);
         IntStream.rangeClosed(1, BOUNDARY + 150)
                 .forEach(height -> rig.wallet.blocks.put(height, hash(height == BOUNDARY + 1 ? 1 : 1_000 + height)));
-        Hash256 txid = rig.send(ALICE, 11 * COIN, 0);
+        Hash256 txid = rig.send(ALICE, amount, 0);
         rig.restore();
         rig.setConfirmations(hash(1), 150);
         rig.matureBlock(hash(1), BOUNDARY + 1, BlockRecord.REMOTE_JOB, 10 * COIN);
+        return txid;
+    }
 
-        rig.approve(rig.sheet(new TransactionEdit(txid.toString(), Kind.PAYMENT, "")));
-
-        assertThat(List.of(rig.payable(ALICE), rig.payable(RestoreRig.FEE))).containsOnly(0L);
+    private static TransactionEdit asPayment(Hash256 txid) {
+        return new TransactionEdit(txid.toString(), Kind.PAYMENT, "");
     }
 }

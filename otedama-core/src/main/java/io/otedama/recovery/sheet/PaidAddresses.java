@@ -3,6 +3,7 @@ package io.otedama.recovery.sheet;
 import io.otedama.Reconciliation.PaidAddress;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.accounting.SheetBooking.Debit;
+import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigurationException;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.Wallet;
@@ -32,6 +33,9 @@ final class PaidAddresses {
     /** What the payments that are not divided yet paid, by address and then by account. */
     private final Map<String, SortedMap<String, Long>> undivided = new HashMap<>();
 
+    /** The payments to each address, oldest first. */
+    private final Map<String, List<Hash256>> paymentsTo = new HashMap<>();
+
     PaidAddresses(RestoredCoin coin, RestoredLedger ledger, MinerScripts miners, Findings findings) {
         this.coin = coin;
         this.ledger = ledger;
@@ -53,7 +57,10 @@ final class PaidAddresses {
         SortedMap<String, Long> received = new TreeMap<>();
         Set<String> paidManually = new HashSet<>();
         for (LostSend payment : payments) {
-            payment.outputs().forEach((address, amount) -> received.merge(address, amount, Math::addExact));
+            payment.outputs().forEach((address, amount) -> {
+                received.merge(address, amount, Math::addExact);
+                paymentsTo.computeIfAbsent(address, first -> new ArrayList<>()).add(payment.txid());
+            });
             if (payment.origin() == Wallet.Origin.OTHER) {
                 paidManually.addAll(payment.outputs().keySet());
             }
@@ -135,6 +142,16 @@ final class PaidAddresses {
             debits.add(new Debit(account, address, part + fees.getOrDefault(account, 0L), part));
         });
         return debits;
+    }
+
+    /**
+     * Returns the last payment that may have carried what {@link #divide} has put into this one. For an address with several
+     * accounts only the totals are known, so that is the last payment to the address.
+     */
+    Hash256 lastCarrier(String address, Hash256 txid) {
+        List<Hash256> txids = paymentsTo.getOrDefault(address, List.of());
+        SortedMap<String, Long> accounts = undivided.get(address);
+        return accounts != null && accounts.size() > 1 && txids.contains(txid) ? txids.get(txids.size() - 1) : txid;
     }
 
     /** Returns the addresses that the operator has attributed, or has yet to. */

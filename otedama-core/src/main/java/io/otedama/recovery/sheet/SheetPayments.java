@@ -44,7 +44,10 @@ final class SheetPayments {
     final List<Transaction> transactions = new ArrayList<>();
     final List<SheetBooking> bookings = new ArrayList<>();
 
-    /** What each payment takes from each miner, in the order of the transactions. */
+    /**
+     * What each payment takes from each miner, in the order of the transactions. In doubt an amount is in the
+     * {@linkplain PaidAddresses#lastCarrier later one}, which can have paid more earnings, so that none are paid twice.
+     */
     final Map<Hash256, Map<String, Long>> paidByTxid = new LinkedHashMap<>();
 
     /** What the bookings take from each account, including the fees that the pool bears. */
@@ -75,6 +78,7 @@ final class SheetPayments {
             }
         }
         addresses.attribute(lost, edits);
+        sends.forEach(send -> paidByTxid.put(send.txid(), new HashMap<>()));
         for (int i = 0; i < sends.size(); i++) {
             book(sends.get(i), transactions.get(i));
         }
@@ -322,7 +326,7 @@ final class SheetPayments {
             paid.merge(debit.account(), debit.debited(), Math::addExact);
             if (!PoolAccounts.contains(debit.account())) {
                 paidByTxid
-                        .computeIfAbsent(payment.txid(), txid -> new HashMap<>())
+                        .computeIfAbsent(addresses.lastCarrier(debit.payee(), payment.txid()), txid -> new HashMap<>())
                         .merge(debit.account(), debit.debited(), Math::addExact);
             }
             poolsFee -= debit.debited() - debit.sent();
