@@ -99,7 +99,7 @@ public final class RegtestCoin implements Coin {
     public RegtestCoin(Network network, Schedule schedule, RegtestChainBuilder builder) {
         this.network = network;
         this.schedule = schedule;
-        this.chain = builder.network(network)
+        this.chain = builder.network(withMaturity(network, walletMaturity()))
                 .proofOfWork(new ForeignBlocksAreFree(ProofOfWorks.byName(network.algorithm())))
                 .startHeight(schedule.startHeight())
                 .bits(schedule.bits())
@@ -108,6 +108,23 @@ public final class RegtestCoin implements Coin {
                 .transactionsPerBlock(0)
                 .build();
         this.daemon = new Daemon(chain);
+    }
+
+    /**
+     * A regtest wallet counts a reward as soon as consensus allows, but Bitcoin Core's waits for one more block. The pool relies on
+     * that, so the chain gets the wallet's maturity.
+     */
+    private static Network withMaturity(Network network, int confirmations) {
+        return new Network(
+                network.name(),
+                network.genesis(),
+                network.algorithm(),
+                network.p2pkhVersion(),
+                network.p2shVersions(),
+                network.bech32Prefix(),
+                network.subsidyHalvingInterval(),
+                network.test(),
+                network.rules().withMaturity(confirmations));
     }
 
     /** Returns the template for the next block, on which upstream pools build their jobs. It has no transactions. */
