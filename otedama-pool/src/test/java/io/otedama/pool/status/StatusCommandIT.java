@@ -137,12 +137,14 @@ class StatusCommandIT {
     @Test
     void aPoolIsNotStoppedBetweenTheTwoProcessesOfAReload() throws Exception {
         Path data = Files.createDirectory(directory.resolve("a"));
-        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
-                HeldFile reload = HeldFile.acquire(DataDirectory.REPLACEMENT_LOCK.in(data), PoolException::new);
+        HeldFile reload = HeldFile.acquire(DataDirectory.REPLACEMENT_LOCK.in(data), PoolException::new);
+        try (reload;
+                RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
                 CommandThread status = CommandThread.start("status", "--json", data("a"))) {
             await().until(() -> Files.exists(StatusFiles.in(data).requested())
                     || !status.out().isEmpty());
             try (CommandThread pool = run("a", node.url(), "payout: solo")) {
+                pool.awaitPort();
                 assertThat(status.awaitExit()).isNotEqualTo(ExitCode.STOPPED);
             }
         }
@@ -156,7 +158,8 @@ class StatusCommandIT {
                 .listen("127.0.0.1:0")
                 .noDashboard()
                 .start()) {
-            assertThat(json("a").path("state").asText()).isEqualTo("running");
+            assertThat(json("a").at("/mining/chain").asText())
+                    .isEqualTo(pool.pool().snapshot().network());
         }
         try (CommandThread demo =
                 CommandThread.start("demo", "--listen=127.0.0.1:0", "--http=off", "--miners=0", data("b"))) {
