@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Refusals {
-    /** The remedy for a low or exhausted reserve. The setting alone only declares a deposit. */
+    /** @deprecated constants are inlined, so this one cannot advise a reload; use {@link #raiseReserve()} */
+    @Deprecated
     public static final String RESERVE_REMEDY =
-            "Send more coins to the wallet. Raise reserve= in payout by that amount, and " + Reload.advice() + ".";
+            "Send more coins to the wallet. Raise reserve= in payout by that amount, and restart.";
 
     private static final Log LOG = Log.of(Refusals.class);
     private static final String RESERVE = "reserve";
@@ -84,6 +85,11 @@ public final class Refusals {
         }
     }
 
+    /** Returns the remedy for a low or exhausted reserve. The setting alone only declares a deposit. */
+    public static String raiseReserve() {
+        return "Send more coins to the wallet. Raise reserve= in payout by that amount, and " + Reload.advice() + ".";
+    }
+
     private String exhaustedMessage() {
         return EXHAUSTED_MESSAGE
                 + (use.hasParameter()
@@ -94,7 +100,7 @@ public final class Refusals {
     /** Returns how to add to the reserve of the current scheme. */
     public String reserveRemedy() {
         return use.hasParameter()
-                ? RESERVE_REMEDY
+                ? raiseReserve()
                 : "Send more coins to the wallet, and book them with " + ReserveUse.DEPOSIT_COMMAND + ".";
     }
 

@@ -40,7 +40,7 @@ enum Fault {
             "Check that the nodes have peers and are synchronised, and that the upstreams mine the same chain."),
     RESERVE_EXHAUSTED(
             HealthCode.RESERVE_EXHAUSTED,
-            Refusals.RESERVE_REMEDY + " If the scheme has no such parameter, use " + ReserveUse.DEPOSIT_COMMAND + "."),
+            Refusals.raiseReserve() + " If the scheme has no such parameter, use " + ReserveUse.DEPOSIT_COMMAND + "."),
     UNRESPONSIVE(
             HealthCode.UPSTREAM_UNRESPONSIVE,
             "it does not respond to shares",
