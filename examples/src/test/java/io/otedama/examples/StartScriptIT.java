@@ -72,8 +72,12 @@ class StartScriptIT {
             String valid = "{nodes: '%s', payout: solo, listen: '127.0.0.1:0', http: 'off', data: '%s'}"
                     .formatted(node.url(), data);
             Path file = Files.writeString(directory.resolve("served.yaml"), valid);
-            String[] run = {otedama.toString(), "run", "--replace", "--config", file.toString()};
-            try (PoolProcess serve = script(Path.of("packaging/serve").toAbsolutePath(), SMALL_FLAGS[1], run)) {
+            String script = Path.of("packaging/serve").toAbsolutePath().toString();
+            // Otherwise a build that ignores SIGHUP, as under nohup, would pass that on to the script.
+            String[] run = {
+                "--default-signal=HUP", script, otedama.toString(), "run", "--replace", "--config", file.toString()
+            };
+            try (PoolProcess serve = script(Path.of("env"), SMALL_FLAGS[1], run)) {
                 serve.awaitPort();
                 Files.writeString(file, valid.replace("solo", "nonsense"));
                 String reload = "kill -HUP " + serve.pid();
