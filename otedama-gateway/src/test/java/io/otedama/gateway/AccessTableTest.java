@@ -23,9 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Calls every operation with every kind of credential, on a gateway with no public access. */
 @Tag(Tags.SLOW)
 class AccessTableTest {
-    private static final HttpLimits LIMITS = GatewayRig.LIMITS
-            .withRefusedCredentials(1_000_000)
-            .withTimeouts(Duration.ofMinutes(10), Duration.ofMinutes(10));
+    private static final HttpLimits LIMITS =
+            GatewayRig.LIMITS.withTimeouts(Duration.ofMinutes(10), Duration.ofMinutes(10));
 
     /** The name field, which keys have and tokens do not. */
     private static final String NAME = ",\"name\":\"x\"";

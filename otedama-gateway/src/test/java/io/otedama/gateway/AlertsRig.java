@@ -56,7 +56,6 @@ final class AlertsRig implements AutoCloseable {
         http = new GatewayRig(
                 pool,
                 builder -> builder.dataDirectory(data)
-                        .limits(GatewayRig.LIMITS.withRefusedCredentials(1_000))
                         .subscriptions(notifier.subscriptions().orElseThrow()));
     }
 

@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 /** A gateway on a free loopback port in front of the shared test pool, with an HTTP client for it. */
 final class GatewayRig implements AutoCloseable {
     static final ObjectMapper JSON = new ObjectMapper();
-    static final HttpLimits LIMITS = HttpLimits.DEFAULT.withRate(1_000_000, 1_000_000);
+
+    /** Nothing is throttled, because all requests come from one address, also those of earlier tests on a shared gateway. */
+    static final HttpLimits LIMITS =
+            HttpLimits.DEFAULT.withRate(1_000_000, 1_000_000).withRefusedCredentials(1_000_000);
+
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -56,13 +60,9 @@ final class GatewayRig implements AutoCloseable {
         return open(builder -> builder.access(access));
     }
 
-    /**
-     * Opens a gateway for a pool that runs on another host. It does not throttle rejected keys, because a test tries the
-     * pool's key until the gateway has imported it.
-     */
+    /** Opens a gateway for a pool that runs on another host. */
     static GatewayRig forRemotePool(PoolSource reported) {
-        return open(builder ->
-                builder.pool(reported).access(PublicAccess.POOL).limits(LIMITS.withRefusedCredentials(10_000)));
+        return open(builder -> builder.pool(reported).access(PublicAccess.POOL));
     }
 
     static GatewayRig over(RigPool pool) {

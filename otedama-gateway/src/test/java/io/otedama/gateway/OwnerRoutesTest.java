@@ -43,7 +43,7 @@ class OwnerRoutesTest {
                                 Account.named(RigPool.BOB).withFee(1)))
                         .join(),
                 Map.of(),
-                builder -> builder.limits(GatewayRig.LIMITS.withRefusedCredentials(1_000)));
+                gateway -> gateway);
         alices = ownerOf("alice");
     }
 
