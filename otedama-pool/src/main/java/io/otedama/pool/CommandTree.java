@@ -44,7 +44,7 @@ final class CommandTree {
         if (args.isEmpty() || !args.get(0).equals("help")) {
             return args;
         }
-        List<String> words = args.subList(1, args.size());
+        List<String> words = args.stream().dropWhile("help"::equals).toList();
         List<Class<?>> path = path(words);
         boolean isGroup = path.isEmpty() || !children(path.get(path.size() - 1)).isEmpty();
         if (isGroup && words.size() > path.size() && !words.get(path.size()).startsWith("-")) {

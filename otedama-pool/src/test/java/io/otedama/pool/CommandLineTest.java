@@ -111,6 +111,14 @@ class CommandLineTest {
     }
 
     @Test
+    void helpOnHelpShowsTheOverview() {
+        CommandRun help = CommandRun.of("help", "help");
+
+        assertThat(help.exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(help.out()).isEqualTo(CommandRun.of("--help").out());
+    }
+
+    @Test
     void helpRejectsAnUnknownCommandAndRunsNone() {
         CommandRun unknown = CommandRun.of("help", "ledger", "shwo");
 
