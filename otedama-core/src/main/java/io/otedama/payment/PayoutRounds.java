@@ -138,11 +138,11 @@ final class PayoutRounds {
             broadcastCheck.reservedUtxos().unlockLeftovers();
             Optional<Occurrence> conflict = settlement.settle();
             paymentProblems = settlement.problems().stream().reduce(Occurrence::and);
+            stuck = paymentProblems;
             Optional<Occurrence> hold = operatorHold
                     .describe()
-                    .map(pause -> withWalletProblems(pause, conflict))
+                    .map(pause -> withPaymentProblems(pause, conflict))
                     .or(() -> conflict);
-            stuck = paymentProblems;
             hold.ifPresent(this::setHeld);
             Optional<Occurrence> problem = hold.isPresent()
                     ? Stream.concat(conflict.stream(), stuck.stream()).reduce(Occurrence::and)
@@ -274,28 +274,33 @@ final class PayoutRounds {
     }
 
     /**
-     * A pause can last for days, and must not hide that a payment's input was spent elsewhere, or that the wallet has paid a
-     * miner's address. As without a pause, the input comes first, because its spender may be that very transaction.
+     * A pause stops only new payments and can last for days, so it must not hide a problem with those that are out. The order is the
+     * same as without a pause: a conflict comes before an unknown transaction, which may be its cause.
      */
-    private Occurrence withWalletProblems(Occurrence hold, Optional<Occurrence> conflict) {
+    private Occurrence withPaymentProblems(Occurrence hold, Optional<Occurrence> conflict) {
         if (hold.obstacle() != Obstacle.OPERATOR) {
             return hold;
         }
-        if (conflict.isPresent() && conflict.get().obstacle() == Obstacle.SPENT_ELSEWHERE) {
-            return Obstacle.SPENT_ELSEWHERE.withDetail(
-                    join(hold.detail(), conflict.get().detail()));
-        }
+        // A busy wallet's remedy says that payouts resume by themselves.
+        return conflict.filter(found -> found.obstacle() != Obstacle.WALLET_BUSY)
+                .or(this::overdueSends)
+                .or(() -> stuck)
+                .map(problem -> problem.obstacle().withDetail(join(hold.detail(), problem.detail())))
+                .orElse(hold);
+    }
+
+    private Optional<Occurrence> overdueSends() {
         if (broadcastCheck.comparison().sends().isDecisionOverdue()
                 && !ledger.restore().isUnreconciled()) {
             try {
                 broadcastCheck.comparison().checkForPending();
             } catch (PaymentsHeldException e) {
-                return e.obstacle().withDetail(join(hold.detail(), String.valueOf(e.getMessage())));
+                return Optional.of(e.obstacle().withDetail(String.valueOf(e.getMessage())));
             } catch (PoolException e) {
-                return hold; // The funds check reports a wallet that cannot be read.
+                return Optional.empty(); // The funds check reports a wallet that cannot be read.
             }
         }
-        return hold;
+        return Optional.empty();
     }
 
     /** See {@link PayoutRun#lacksSigningKeys}. */

@@ -3,8 +3,10 @@ package io.otedama.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.chain.Hash256;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.WalletBehindException;
 import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.ComponentHealth;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Stalled payments report a cause and a remedy, in text that is safe to show publicly. */
 @Timeout(60)
@@ -116,6 +119,36 @@ class PayoutHealthTest {
         assertThat(rig.runCommand(run -> run.cancel(1)).reason())
                 .contains("held by the operator: audit")
                 .doesNotContain("spent elsewhere");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAYMENT_ABANDONED", "PAYMENT_INPUT_REORGANISED", "PAYMENT_STUCK", "PAYMENT_UNCONFIRMED"})
+    void aPauseHidesNoProblemOfAnOpenPayment(HealthCode problem) {
+        rig.dueRound();
+        Hash256 txid = rig.pendingTransaction().txid();
+        rig.run.hold("audit");
+        switch (problem) {
+            case PAYMENT_ABANDONED -> {
+                rig.wallet.dropFromMempool(txid);
+                rig.wallet.abandoned.add(txid);
+            }
+            case PAYMENT_INPUT_REORGANISED -> {
+                rig.wallet.mine(1);
+                rig.wallet.reorgOut(txid, true);
+                rig.wallet.mine(1);
+            }
+            case PAYMENT_STUCK -> rig.wallet.stuck = "flush it";
+            default -> {
+                rig.wallet.allowsReplacement = false;
+                rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
+            }
+        }
+
+        PayoutStatus status = rig.round();
+
+        assertThat(rig.run.health().code()).isEqualTo(problem.name());
+        assertThat(status.state()).isEqualTo(PayoutStatus.State.HELD);
+        assertThat(status.reason()).startsWith("held by the operator: audit").contains("payment 1");
     }
 
     /** New payments are still made. */

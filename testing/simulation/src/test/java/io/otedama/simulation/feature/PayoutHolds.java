@@ -11,6 +11,15 @@ import java.util.Set;
 
 /** The operator pauses a coin's payouts, and the pool is killed. The pause must last until the operator ends it. */
 public final class PayoutHolds implements Feature {
+    /** Health reports a pause as a part of these issues. */
+    private static final Set<HealthCode> OUTRANK_PAUSE = Set.of(
+            HealthCode.PAYMENTS_UNBOOKED,
+            HealthCode.PAYMENT_INPUT_SPENT,
+            HealthCode.PAYMENT_INPUT_REORGANISED,
+            HealthCode.PAYMENT_ABANDONED,
+            HealthCode.PAYMENT_UNCONFIRMED,
+            HealthCode.PAYMENT_STUCK);
+
     private final Set<Coin> held = new HashSet<>();
     private World world;
     private boolean wasEverHeld;
@@ -26,8 +35,7 @@ public final class PayoutHolds implements Feature {
         world.on(World.Hook.RESTORED, held::clear); // The backup decides whether there is a hold.
 
         world.operator().on(HealthCode.PAYMENTS_PAUSED, issue -> resume(world.coinOf(issue)));
-        // Health reports a pause as a part of this issue.
-        world.operator().on(HealthCode.PAYMENT_INPUT_SPENT, issue -> {
+        world.operator().on(OUTRANK_PAUSE, issue -> {
             Coin coin = world.coinOf(issue);
             if (payouts(coin).isHeldByOperator()) {
                 resume(coin);
