@@ -43,6 +43,80 @@ class WalletOutflowsTest extends WalletFixture {
     }
 
     @Test
+    void aHeldSendIsReportedOnlyByItsHoldUntilItIsIgnored() {
+        open();
+        rig.pool.close();
+        Hash256 txid = send(COIN);
+        start();
+        assertThat(issuesIn(6)).containsExactly("PAYMENTS_UNBOOKED");
+
+        treasury().ignore(txid, "not a payout");
+
+        assertThat(issuesIn(6)).containsExactly(OUTFLOW);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "payment", "payment to unknown payees", "withdrawal", "withdrawal by amount"})
+    void whatTheWalletLacksBeyondAHeldSendIsReported(String booked) {
+        open();
+        Hash256 txid = wallet.spendAll(FEE, to(ALICE, 2 * COIN));
+        if (booked.endsWith("unknown payees")) {
+            wallet.payeesUnknown.add(txid);
+            wallet.amountsSent.put(txid, 2 * COIN);
+        }
+        switch (booked) {
+            case "nothing" -> {}
+            case "withdrawal" -> book(COIN, txid);
+            case "withdrawal by amount" -> book(2 * COIN);
+            default -> treasury().bookPayment(txid, Map.of("alice", COIN), 0);
+        }
+        assertThat(issuesIn(6)).singleElement().asString().startsWith("PAYMENT");
+
+        rig.credit("pool:fee", 1); // The wallet has never received it.
+
+        assertThat(issuesIn(6)).hasSize(2).contains(OUTFLOW);
+        assertThat(rig.check("funds").facts()).containsEntry("atStake", "1");
+    }
+
+    @Test
+    void aTheftDuringAHoldIsReportedByItsId() {
+        open();
+        wallet.spendAll(FEE, to(ALICE, COIN));
+        wallet.mine(1);
+        assertThat(issuesIn(6)).containsExactly("PAYMENTS_UNBOOKED");
+
+        Hash256 theft = send(COIN);
+
+        assertThat(issuesIn(6)).containsExactlyInAnyOrder("PAYMENTS_UNBOOKED", OUTFLOW);
+        assertThat(fundsDetail()).contains("payout ignore " + theft);
+    }
+
+    @Test
+    void aLedgerWithoutMinersHoldsNothingSoTheFundsCheckReportsUnknownPayees() {
+        wallet.fund(4 * COIN);
+        start();
+        rig.credit("pool:fee", 4 * COIN);
+        assertQuiet();
+
+        Hash256 txid = send(COIN);
+        wallet.payeesUnknown.add(txid);
+        wallet.amountsSent.put(txid, COIN);
+
+        assertThat(issuesIn(6)).containsExactly(OUTFLOW);
+    }
+
+    @Test
+    void aHeldSendDoesNotHideAShortfall() {
+        open();
+        rig.pool.close();
+        send(5 * COIN);
+        start();
+
+        assertThat(issuesIn(6)).containsExactlyInAnyOrder("PAYMENTS_UNBOOKED", "FUNDS_SHORTFALL");
+        assertThat(rig.check("funds").facts()).containsEntry("atStake", String.valueOf(COIN + FEE));
+    }
+
+    @Test
     void anOutflowThatCannotBeBookedIsDismissedOnlyByItsId() {
         open(0, 2 * COIN);
         Hash256 txid = send(COIN);

@@ -178,6 +178,7 @@ public final class FundsAudit implements SurplusSource {
         boolean isLacking = Math.max(liabilities.uncoveredBy(funds), liabilities.missingFrom(funds))
                 > coin.policy().coldStorage();
         boolean hasOtherCause = isLacking && hasOtherCause(access.wallet());
+        long held = isLacking ? access.heldAmount() : 0;
         Map<String, Long> unspendable = isLacking ? access.unspendable() : Map.of();
         Scan scan = scanHistory(access, funds - liabilities.total());
         Map<Hash256, Long> unbooked = rewards.unbooked();
@@ -193,6 +194,7 @@ public final class FundsAudit implements SurplusSource {
                         !accounting.restore().isUnreconciled(),
                         isBetweenWallets,
                         hasOtherCause,
+                        held,
                         Outflows.of(accounting, nowMillis, suspectedPayment),
                         unspendable,
                         missing,

@@ -10,6 +10,7 @@ import java.util.Map;
  * @param isReconciled false while a restored ledger may still owe what the wallet has paid
  * @param isBetweenWallets whether the operator has paused payouts while the rewards go to an external address
  * @param hasOtherCause whether lost income or an open payment may be why the wallet holds too little
+ * @param held what has left in transactions that hold payouts, and is reported by that hold; read only if the wallet holds too little
  * @param outflows what has left the wallet and waits for the operator
  * @param unspendable see {@link io.otedama.spi.Wallet#unspendable}; read only if the wallet holds too little
  * @param missing the rewards of immature blocks that the ledger has and the wallet lacks, by block
@@ -22,6 +23,7 @@ public record FundsReading(
         boolean isReconciled,
         boolean isBetweenWallets,
         boolean hasOtherCause,
+        long held,
         Outflows outflows,
         Map<String, Long> unspendable,
         Map<Hash256, Long> missing,

@@ -119,6 +119,11 @@ public final class WalletAccess {
         return sends.anyUnrecorded();
     }
 
+    /** Returns the base units that have left in transactions which hold payouts. A ledger without miners has no such hold. */
+    public long heldAmount() {
+        return hasMiners() ? sends.unrecordedAmount() : 0;
+    }
+
     /** Returns whether payouts are paused while the rewards go to another wallet, which may hold this one's coins too. */
     public boolean isBetweenWallets() {
         return context.nextWalletAddress().isPresent();

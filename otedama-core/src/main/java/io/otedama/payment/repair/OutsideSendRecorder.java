@@ -205,6 +205,16 @@ final class OutsideSendRecorder {
                         bookings, unseen.stream().map(this::measure).toList());
     }
 
+    /** Returns what these transactions have taken, less the open bookings that name one of them or have its amount. */
+    long unbookedTotal(List<OutsideSend> measured) {
+        long booked = bookings().stream()
+                .filter(booking -> measured.stream()
+                        .anyMatch(send -> BookingMatcher.names(booking, send) || BookingMatcher.fits(booking, send)))
+                .mapToLong(OpenBooking::amount)
+                .sum();
+        return Math.max(0, measured.stream().mapToLong(OutsideSend::unbooked).sum() - booked);
+    }
+
     /** A reference may name a version from before a fee bump, or only look like a txid. */
     private boolean mayMean(OpenBooking booking, OutsideSend send) {
         return booking.txid().equals(Hash256.ZERO)

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the wallet's transactions, has the {@link SendClassifier} judge each one that the journal has no verdict on, and journals
@@ -46,7 +47,7 @@ public final class SendsNotInJournal {
     private final WithdrawalNotes notes;
     private final LateMark lateMark;
 
-    private Set<Hash256> held = Set.of();
+    private Map<Hash256, WalletSend> held = Map.of();
     private long heldSinceNs;
 
     SendsNotInJournal(PaymentContext context, CancelledPaymentGuard cancelledPayments, long maxFee, long coldStorage) {
@@ -136,14 +137,14 @@ public final class SendsNotInJournal {
 
     private void noteHeld(List<WalletSend> holding) {
         List<WalletSend> fresh =
-                holding.stream().filter(send -> !held.contains(send.txid())).toList();
+                holding.stream().filter(send -> !held.containsKey(send.txid())).toList();
         if (!fresh.isEmpty() && !ledger.restore().isGapOpen()) { // Otherwise the sheet lists the ancestors too.
             fresh.forEach(notes::recordAncestorsOf);
         }
         if (fresh.size() == holding.size()) {
             heldSinceNs = context.clock().nanoTime();
         }
-        held = holding.stream().map(WalletSend::txid).collect(Collectors.toSet());
+        held = holding.stream().collect(Collectors.toMap(WalletSend::txid, send -> send, (first, repeated) -> first));
     }
 
     /**
@@ -209,7 +210,20 @@ public final class SendsNotInJournal {
 
     /** Returns one of the transactions from the last {@link #review} that are still unrecorded. */
     public Optional<Hash256> anyUnrecorded() {
-        return held.stream().filter(txid -> !history.isResolved(txid)).min(Comparator.naturalOrder());
+        return unrecorded().map(WalletSend::txid).min(Comparator.naturalOrder());
+    }
+
+    /** Returns the base units, fees included, that those transactions have taken from the wallet and that the ledger still counts. */
+    public long unrecordedAmount() {
+        List<OutsideSend> sends = unrecorded()
+                // Without payees, there are no outputs from which the review could have removed the manual payments.
+                .map(send -> recorder.measure(send).plusBooked(send.payeesUnknown() ? history.paidByHand(send) : 0))
+                .toList();
+        return recorder.unbookedTotal(sends);
+    }
+
+    private Stream<WalletSend> unrecorded() {
+        return held.values().stream().filter(send -> !history.isResolved(send.txid()));
     }
 
     /** Whether transactions have been unrecorded for longer than the {@link #BOOKING_TIME}. */
@@ -229,7 +243,7 @@ public final class SendsNotInJournal {
 
     /** Like {@link #firstSeen}, but empty for a transaction that the last review did not return. */
     public Optional<Sighting> findSighting(WalletSend send) {
-        return held.contains(send.txid()) ? Optional.of(sightings.of(send)) : Optional.empty();
+        return held.containsKey(send.txid()) ? Optional.of(sightings.of(send)) : Optional.empty();
     }
 
     /** Journals the operator's word that a transaction from the last {@link #review} was made after the restore. */

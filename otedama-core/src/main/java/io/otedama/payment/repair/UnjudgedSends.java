@@ -131,6 +131,13 @@ final class UnjudgedSends {
         return partlyRecorded.containsKey(send.txid());
     }
 
+    /** Returns the base units of a send that are recorded as manual payments. */
+    long paidByHand(WalletSend send) {
+        return partlyRecorded.getOrDefault(send.txid(), Map.of()).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
     /** Returns the send without the amounts that are recorded as manual payments. */
     WalletSend unbookedPart(WalletSend send, MinerScripts miners) {
         if (!isPartlyRecorded(send)) {

@@ -66,10 +66,11 @@ final class FundsGap {
         if (shortfall > smallOverdraft(reading.liabilities())) {
             return finding(Problem.SHORTFALL, shortfall, reading, describeDebts(reading.liabilities(), shortfall));
         }
-        long outflow = reading.liabilities().missingFrom(funds) - cold;
+        // A transaction that holds payouts may have paid miners, so it must not be booked as an outflow.
+        long outflow = reading.liabilities().missingFrom(funds) - cold - reading.held();
         // The fees of rewards that go to an external address need never reach the wallet.
         return outflow > 0 && !coin.policy().externalAddress() && !reading.hasOtherCause()
-                ? finding(Problem.OUTFLOW_UNBOOKED, outflow, reading, describeBookings(reading.liabilities()))
+                ? finding(Problem.OUTFLOW_UNBOOKED, outflow, reading, describeBookings(reading))
                 : null;
     }
 
@@ -122,9 +123,13 @@ final class FundsGap {
                         : "");
     }
 
-    private String describeBookings(Liabilities owed) {
+    private String describeBookings(FundsReading reading) {
+        Liabilities owed = reading.liabilities();
         return "the ledger has " + coin.format(owed.balances()) + " for miners"
                 + (owed.settled() > 0 ? ", " + coin.format(owed.settled()) + " in pool:settled" : "")
-                + " and " + coin.format(owed.total() - owed.balances()) + " in the pool's own accounts";
+                + " and " + coin.format(owed.total() - owed.balances()) + " in the pool's own accounts"
+                + (reading.held() > 0
+                        ? "; another " + coin.format(reading.held()) + " left in transactions that hold payouts"
+                        : "");
     }
 }

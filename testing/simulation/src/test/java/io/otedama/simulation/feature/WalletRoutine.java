@@ -45,7 +45,6 @@ public final class WalletRoutine implements Feature {
     private OwnEntries<Hash256> bookings;
     private long coldStorage;
     private boolean expectsHold;
-    private int releaseStep = -1;
 
     @Override
     public void install(World newWorld) {
@@ -59,8 +58,6 @@ public final class WalletRoutine implements Feature {
         world.excuses().allowAbout("PAYMENTS_UNBOOKED", this::mayHoldPayouts);
         world.operator().onUnlessReconciling(HealthCode.FUNDS_OUTFLOW_UNBOOKED, this::explainOutflow);
         world.operator().instead(HealthCode.PAYMENTS_UNBOOKED, this::bookHeldWithdrawal);
-        // The operator looks at the total again after it has booked a held send.
-        world.operator().instead(HealthCode.FUNDS_OUTFLOW_UNBOOKED, issue -> releaseStep == world.step());
         bookings = new OwnEntries<>(world);
         world.on(World.Hook.RESTORED, this::loseBookings);
         world.on(World.Hook.STARTED, this::requireHold);
@@ -88,11 +85,9 @@ public final class WalletRoutine implements Feature {
                 .map(Hash256::ofDisplay);
     }
 
-    /** Health names the oldest outflow, and gives the total of all. While a send is held, the wallet lacks it too. */
+    /** Health names the oldest outflow, and gives the total of all. */
     private boolean reportsOnlyUnbooked(Issue outflow) {
-        return transactionOf(outflow)
-                        .map(unbooked::contains)
-                        .orElse(!mayHoldPayouts().isEmpty())
+        return transactionOf(outflow).filter(unbooked::contains).isPresent()
                 && outflow.amount("atStake")
                         <= unbooked.stream().mapToLong(withdrawals::get).sum() + coin.stolen();
     }
@@ -283,7 +278,6 @@ public final class WalletRoutine implements Feature {
                 || world.restores().awaitsSheet(coin)) {
             return false;
         }
-        releaseStep = world.step();
         world.operator().attempt(() -> {
             if (!pasteBooking(issue)) {
                 explainFromOwnRecords(held.get(0));

@@ -101,11 +101,6 @@ final class WalletSends {
                         HealthCode.PAYMENTS_UNBOOKED,
                         issue -> suspect.stream().anyMatch(issue.detail()::contains),
                         this::bookHeldWithdrawal);
-        // While a send is held, the wallet lacks it too.
-        agenda.alarms()
-                .declareIntended(
-                        HealthCode.FUNDS_OUTFLOW_UNBOOKED,
-                        () -> suspect.stream().anyMatch(unbooked::contains));
     }
 
     /** The operator knows that the data directory is no old copy, and that the transaction paid no miner. */
