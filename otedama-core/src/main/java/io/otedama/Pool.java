@@ -376,9 +376,19 @@ public final class Pool implements AutoCloseable {
      * Stops accepting shares, finishes those in flight and stops every thread. Idempotent. A {@link #start()} that is
      * still waiting for the node on another thread fails with an exception. A pending interrupt does not cut the
      * shutdown short, and is preserved.
+     *
+     * <p>The pool's callbacks may call it too. In a listener it returns once everything but the delivery of events has
+     * stopped, and the remaining events follow. On the pool's other threads it only begins the shutdown. {@link
+     * #termination()} completes when all of that is done, so a callback must not wait for it.
      */
     @Override
     public void close() {
         lifecycle.close();
+    }
+
+    /** Call after requesting a shutdown. Makes one of this pool's listeners wait as in {@link #close}; other callers do not wait. */
+    @Internal
+    public void awaitComponentsIfListener() {
+        lifecycle.awaitComponentsIfListener();
     }
 }

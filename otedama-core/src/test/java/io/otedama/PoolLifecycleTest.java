@@ -24,6 +24,7 @@ import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.OwnThreads;
 import io.otedama.testkit.PlainPool;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -60,6 +61,32 @@ class PoolLifecycleTest {
         s.extranonce2Size = miner.session.extranonce2Size();
         s.ntime = (int) job.curTime();
         return s;
+    }
+
+    @Test
+    void poolEndsAsFailedIfErrorHandlerClosesItAfterFatalError() {
+        FakeNode node = node();
+        FakeFrontEnd frontEnd = new FakeFrontEnd();
+        FaultyJournal journal = new FaultyJournal();
+        CompletableFuture<Pool> built = new CompletableFuture<>();
+        Pool pool = builder(node, frontEnd, journal)
+                .errorHandler((where, error, fatal) -> {
+                    built.join().close();
+                    await().until(() -> built.join().state() != PoolState.RUNNING);
+                })
+                .build();
+        built.complete(pool);
+        pool.start();
+        FakeMiner miner = miner(frontEnd, "alice");
+        ShareSubmission share = share(frontEnd, miner, 1);
+        journal.failFlush = n -> {
+            throw new IllegalStateException("a bug");
+        };
+
+        frontEnd.lane().submit(miner.session, share);
+
+        assertThat(pool.termination().orTimeout(60, TimeUnit.SECONDS).join()).isEqualTo(PoolState.FAILED);
+        assertThat(node.closed).isTrue();
     }
 
     @Test

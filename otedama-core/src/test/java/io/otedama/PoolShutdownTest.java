@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Hash256;
+import io.otedama.event.PoolEvent;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.session.ShareSubmission;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.CoinNode;
+import io.otedama.spi.GuardStore;
 import io.otedama.spi.InMemoryGuardStore;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MiningJob;
@@ -25,12 +27,15 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Shutdown completes and closes everything, however the application stops the pool and whatever its components do
@@ -71,6 +76,53 @@ class PoolShutdownTest {
         pool.start();
         pool.close();
         exit.get(60, TimeUnit.SECONDS);
+    }
+
+    /** In the later states another thread is closing the pool already. */
+    @ParameterizedTest
+    @EnumSource(names = {"RUNNING", "DRAINING", "STOPPED"})
+    void listenerThatClosesPoolReceivesRemainingEventsBeforeTermination(PoolState trigger) throws Exception {
+        List<String> seen = new CopyOnWriteArrayList<>();
+        List<String> errors = new CopyOnWriteArrayList<>();
+        Pool pool = builder(node, frontEnd)
+                .errorHandler((where, error, fatal) -> errors.add(where))
+                .build();
+        pool.on(PoolEvent.StateChanged.class, changed -> {
+            if (changed.state().equals(trigger.name())) {
+                pool.close();
+                seen.add("closed as " + pool.state());
+            }
+            seen.add(pool.termination().isDone() ? "too late" : changed.state());
+        });
+        pool.start();
+        if (trigger != PoolState.RUNNING) {
+            pool.close();
+        }
+
+        assertThat(pool.termination().get(60, TimeUnit.SECONDS)).isEqualTo(PoolState.STOPPED);
+        assertThat(errors).isEmpty();
+        assertThat(seen).containsSubsequence("STARTING", "RUNNING", "DRAINING", "STOPPED");
+        assertThat(seen).containsOnlyOnce("closed as STOPPED");
+    }
+
+    @Test
+    void componentMayClosePoolWhileItIsBeingClosed() throws Exception {
+        CompletableFuture<Pool> built = new CompletableFuture<>();
+        List<String> states = new CopyOnWriteArrayList<>();
+        Function<Object[], Object> closePool = arguments -> {
+            built.join().close();
+            return Void.TYPE;
+        };
+        Pool pool = builder(overriding(CoinNode.class, node, "close", closePool), frontEnd)
+                .guardStore(overriding(GuardStore.class, new InMemoryGuardStore(), "close", closePool))
+                .build();
+        pool.on(PoolEvent.StateChanged.class, changed -> states.add(changed.state()));
+        built.complete(pool);
+        pool.start();
+
+        CompletableFuture.runAsync(pool::close).get(60, TimeUnit.SECONDS);
+
+        assertThat(states).containsExactly("STARTING", "RUNNING", "DRAINING", "STOPPED");
     }
 
     /** Otherwise miners would stay on old work forever while health reports UP. */

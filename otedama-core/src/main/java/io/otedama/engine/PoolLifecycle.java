@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,13 +31,18 @@ public final class PoolLifecycle {
     /** Named after the public type, by which applications configure their logging. */
     private static final Log LOG = Log.of("io.otedama.Pool");
 
-    private final ThreadLabel label = ThreadLabel.currentOrNext();
+    private final ThreadLabel label = ThreadLabel.innerOrNext();
     private final PoolSetup settings;
     private final EventBus events;
     private final LedgerEvents ledgerEvents;
     private final LedgerChanges changes = new LedgerChanges();
     private final CompletableFuture<PoolState> termination = new CompletableFuture<>();
+
+    /** Completes when a shutdown has only the listeners left to wait for. */
+    private final CompletableFuture<Void> componentsClosed = new CompletableFuture<>();
+
     private final MemoryShortage memory = new MemoryShortage();
+    private final AtomicBoolean isCloseDelegated = new AtomicBoolean();
     private final Object lock = new Object();
     private final List<Supplier<@Nullable ComponentHealth>> externalChecks = new CopyOnWriteArrayList<>();
     private volatile @Nullable EngineAssembly assembly;
@@ -45,6 +51,9 @@ public final class PoolLifecycle {
 
     /** An interrupted start ends as FAILED, but it was asked for, so the log must not call it that. */
     private volatile boolean isStartCancelled;
+
+    /** Set before the error handler runs, so that the pool ends as FAILED even if the handler closes it. */
+    private volatile boolean hasFatalError;
 
     /** STOPPED or FAILED once everything is closed; written under the lock. */
     private volatile @Nullable PoolState finalState;
@@ -115,7 +124,11 @@ public final class PoolLifecycle {
         ErrorHandler handler = new GuardedErrors(settings.errorHandler);
         return (where, error, isFatal) -> {
             boolean fatal = isFatal || memory.isLasting(error, settings.clock.nanoTime());
-            handler.onError(where, error, fatal);
+            if (fatal) {
+                hasFatalError = true;
+            }
+            // The handler may close the pool, and a node that the application built has threads without the label.
+            label.run(() -> handler.onError(where, error, fatal));
             if (fatal) {
                 Threads.expendable("otedama-failing", () -> fail(where)).start();
             }
@@ -124,13 +137,7 @@ public final class PoolLifecycle {
 
     private void fail(String where) {
         LOG.error("Stopping the pool after a fatal error in {}", where);
-        synchronized (lock) {
-            if (finalState != null) {
-                return;
-            }
-            state = PoolState.FAILED;
-        }
-        close();
+        finishClose();
     }
 
     public PoolState state() {
@@ -177,18 +184,45 @@ public final class PoolLifecycle {
         return Optional.ofNullable(assembly).flatMap(components -> components.earningsOf(source));
     }
 
+    /** The shutdown waits for the pool's own threads, so those leave it to another. */
     public void close() {
+        if (finalState == null && label.includesCaller()) {
+            if (isCloseDelegated.compareAndSet(false, true)) {
+                Threads.expendable("otedama-closing", this::closeAndWait).start();
+            }
+            awaitComponentsIfListener();
+        } else {
+            closeAndWait();
+        }
+    }
+
+    /**
+     * A listener can wait for everything but its own events. It may go on to exit the JVM, or to close a database that the pool
+     * still needs.
+     */
+    public void awaitComponentsIfListener() {
+        if (events.isCallerListener()) {
+            componentsClosed.join();
+        }
+    }
+
+    private void closeAndWait() {
         EngineAssembly components = assembly;
         if (components != null) {
             components.abortStart();
         }
+        finishClose();
+    }
+
+    private void finishClose() {
         synchronized (lock) {
-            PoolState before = state;
             if (finalState == null) {
-                if (before != PoolState.FAILED && before != PoolState.NEW) {
+                if (hasFatalError) {
+                    state = PoolState.FAILED;
+                } else if (state == PoolState.RUNNING) {
                     moveTo(PoolState.DRAINING);
                 }
-                end(before == PoolState.FAILED ? PoolState.FAILED : PoolState.STOPPED);
+                label.run(() -> end(state == PoolState.FAILED ? PoolState.FAILED : PoolState.STOPPED));
             }
         }
         completeTermination();
@@ -207,6 +241,7 @@ public final class PoolLifecycle {
             changes.close();
             ledgerEvents.release();
             moveTo(endState);
+            componentsClosed.complete(null);
             events.close();
             finalState = endState;
         } finally {

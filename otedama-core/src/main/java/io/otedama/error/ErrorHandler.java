@@ -3,7 +3,7 @@ package io.otedama.error;
 /**
  * Receives failures that cannot be reported to a caller, such as an exception in a pipeline stage, a listener or a
  * background task. It may be called from any pool thread, and must not block. If it throws, the pool logs
- * that and continues.
+ * that and continues. It may close the pool, which here only begins the shutdown.
  *
  * <p>Errors that only close one connection, fail one block submission or fail a store update are logged, and do
  * not arrive here. A {@code CoreNode} has a handler of its own.

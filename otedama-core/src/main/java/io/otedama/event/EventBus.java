@@ -74,9 +74,15 @@ public final class EventBus implements AutoCloseable {
         return application.listenerBusyFor(limit).or(() -> builtIn.listenerBusyFor(limit));
     }
 
+    /** Returns whether the caller is one of the application's listeners. */
+    public boolean isCallerListener() {
+        return application.isCallerListener();
+    }
+
     /**
      * Delivers the queued events and stops the threads. It waits for up to 30 seconds, or 10 for any one event, and skips
-     * logins and disconnects after 20. Events that were not delivered are reported to the error handler.
+     * logins and disconnects after 20. Events that were not delivered are reported to the error handler. Do not call it from
+     * a listener.
      */
     @Override
     public void close() {

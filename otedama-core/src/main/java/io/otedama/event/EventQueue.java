@@ -137,11 +137,11 @@ final class EventQueue {
                         + Plurals.count(executor.getQueue().size(), "event is", "events are") + " waiting");
     }
 
+    boolean isCallerListener() {
+        return Thread.currentThread().equals(deliveryThread);
+    }
+
     void close() {
-        executor.shutdown();
-        if (Thread.currentThread().equals(deliveryThread)) {
-            return; // The remaining events are delivered once this listener returns.
-        }
         List<Runnable> dropped = new ArrayList<>();
         long stepMs = closeTimeout.toMillis() / CLOSE_STEPS;
         int idleSteps = 0;

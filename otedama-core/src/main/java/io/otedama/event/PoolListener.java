@@ -41,7 +41,13 @@ import java.util.function.Consumer;
  *
  * <p>Closing the pool waits for the listeners to receive the queued events, for up to 30 seconds in all and 10 for
  * one event. After 20 seconds it skips logins and disconnects. The error handler is told how many events of each
- * type were not delivered. A listener that closes the pool would wait those 10 seconds for itself.
+ * type were not delivered.
+ *
+ * <h2>Closing the pool from a listener</h2>
+ *
+ * <p>{@code close()} returns once the pool has finished its shares and closed its journal and stores. The remaining
+ * events are delivered after the listener returns, and only then does the pool terminate. So wait for its
+ * termination on another thread.
  */
 @FunctionalInterface
 public interface PoolListener {

@@ -44,9 +44,8 @@ public final class SafeClose {
      * all are closed.
      */
     public static void closeInParallel(@Nullable AutoCloseable... resources) {
-        List<Thread> closing = Stream.of(resources)
-                .map(resource -> THREADS.newThread(() -> close(resource)))
-                .toList();
+        List<Thread> closing =
+                Stream.of(resources).map(SafeClose::closingThread).toList();
         closing.forEach(Thread::start);
         closing.forEach(Threads::joinUninterruptibly);
     }
@@ -61,10 +60,16 @@ public final class SafeClose {
 
     /** Like {@link #closeWithTimeout(AutoCloseable)}, with a name for the log. */
     public static void closeWithTimeout(AutoCloseable resource, String name) {
-        Thread closing = THREADS.newThread(() -> close(resource));
+        Thread closing = closingThread(resource);
         closing.start();
         if (!Threads.join(closing, TIMEOUT_MS)) {
             LOG.warn("{} did not close within 10 seconds; shutting down without it", name);
         }
+    }
+
+    /** The thread works for the caller's pool, which waits for it. */
+    private static Thread closingThread(@Nullable AutoCloseable resource) {
+        ThreadLabel label = ThreadLabel.current();
+        return THREADS.newThread(() -> label.run(() -> close(resource)));
     }
 }

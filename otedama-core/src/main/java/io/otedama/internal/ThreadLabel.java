@@ -3,29 +3,33 @@ package io.otedama.internal;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the threads of several pools in one JVM apart. The first pool's threads have plain names, the second's end in
  * {@code @2}, and so on. A pool creates its components {@linkplain #call under its label}, which then passes to their
- * {@link Threads} and to the threads that those create. Thread-safe.
+ * {@link Threads} and to the threads that those create. So a label also identifies the threads that closing a pool may
+ * have to wait for. Thread-safe.
  */
 public final class ThreadLabel {
     /** For threads that belong to no pool, or that all pools share. */
-    public static final ThreadLabel NONE = new ThreadLabel("");
+    public static final ThreadLabel NONE = new ThreadLabel("", null);
 
     private static final ThreadLocal<ThreadLabel> CURRENT = new ThreadLocal<>();
     private static final AtomicInteger POOLS = new AtomicInteger();
 
     private final String suffix;
+    private final @Nullable ThreadLabel outer;
 
-    private ThreadLabel(String suffix) {
+    private ThreadLabel(String suffix, @Nullable ThreadLabel outer) {
         this.suffix = suffix;
+        this.outer = outer;
     }
 
     /** Returns the label of a new pool. */
     public static ThreadLabel next() {
         int number = POOLS.incrementAndGet();
-        return new ThreadLabel(number == 1 ? "" : "@" + number);
+        return new ThreadLabel(number == 1 ? "" : "@" + number, null);
     }
 
     /** Returns the calling thread's label. */
@@ -34,10 +38,20 @@ public final class ThreadLabel {
         return label == null ? NONE : label;
     }
 
-    /** Returns the label of the pool that the caller is assembling, or else that of a new pool. */
-    public static ThreadLabel currentOrNext() {
+    /** Returns the label for a part of the pool that the caller is assembling, with its number, or else that of a new pool. */
+    public static ThreadLabel innerOrNext() {
         ThreadLabel label = current();
-        return label == NONE ? next() : label;
+        return label == NONE ? next() : new ThreadLabel(label.suffix, label);
+    }
+
+    /** Returns whether the other label is this one, or that of one of its parts. */
+    boolean includes(ThreadLabel other) {
+        return other == this || (other.outer != null && includes(other.outer));
+    }
+
+    /** Returns whether the calling thread works for this pool, or for one of its parts. */
+    public boolean includesCaller() {
+        return includes(current());
     }
 
     /** Returns the action's result. The threads and executors that it creates get this label. */

@@ -72,7 +72,7 @@ public final class Timeouts {
     public static synchronized void finish(ThreadLabel pool) {
         for (int pass = 0; pass < 2; pass++) { // A task may schedule its successor.
             for (DelayedTask task : List.copyOf(PENDING)) {
-                if (task.label.equals(pool)) {
+                if (pool.includes(task.label)) {
                     SafeClose.close(task::run);
                 }
             }

@@ -146,23 +146,6 @@ class EventBusTest {
         await().until(() -> received.get() + counted == 10_001);
     }
 
-    @Test
-    void listenerThatClosesBusStillReceivesRemainingEvents() {
-        CompletableFuture<Void> published = new CompletableFuture<>();
-        List<PoolEvent> received = new CopyOnWriteArrayList<>();
-        EventBus bus = new EventBus(this::record);
-        bus.add(event -> {
-            published.join();
-            bus.close();
-            received.add(event);
-        });
-        List.of(LOGIN, STOPPED).forEach(bus::publish);
-        published.complete(null);
-
-        await().until(() -> received.equals(List.of(LOGIN, STOPPED)));
-        assertThat(reports).isEmpty();
-    }
-
     private void record(String where, Throwable error, boolean fatal) {
         reports.add(where);
     }

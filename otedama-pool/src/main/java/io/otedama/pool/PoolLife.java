@@ -47,7 +47,7 @@ public final class PoolLife {
     private static final Log LOG = Log.of(RunCommand.class);
 
     /** One label for all the engines that a cluster node or regional server starts in turn. */
-    private final ThreadLabel label = ThreadLabel.currentOrNext();
+    private final ThreadLabel label = ThreadLabel.innerOrNext();
 
     private final PoolSettings settings;
     private final PoolOptions options;

@@ -441,7 +441,7 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
 
     /**
      * Blocks until the pool has been closed or has failed. If the calling thread is interrupted, this returns early
-     * with the interrupt flag set.
+     * with the interrupt flag set. Do not call it from a listener or another callback, for which the shutdown waits.
      *
      * @return {@link PoolState#STOPPED} or {@link PoolState#FAILED}; after an interrupt, the current state
      */
@@ -499,9 +499,13 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * {@link #start}.
      *
      * <p>Afterwards {@link #health()} and {@link #termination()} still work, and you can read the accounts and drain
-     * the feeds of the built-in journal. The pool's threads have ended; Netty's shared {@code
-     * globalEventExecutor} follows a second later. Closing {@link #pool()} also stops the whole pool, whereas closing {@link #payouts()} has no
-     * effect.
+     * the feeds of the built-in journal. The pool's threads have ended. If the dashboard has had a client, or the pool
+     * has peers, Netty's shared {@code globalEventExecutor} follows a second later. Closing {@link #pool()} also stops
+     * the whole pool, whereas closing {@link #payouts()} has no effect.
+     *
+     * <p>The pool's callbacks may call it too. In a listener it returns once the shares are finished and the journal
+     * and stores are closed, and the remaining events follow. On the pool's other threads it only begins the shutdown.
+     * In both cases {@link #awaitTermination()} on another thread returns when everything is closed.
      */
     @Override
     public void close() {
@@ -510,13 +514,19 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
         }
         stop.request();
         if (!isStartedOrClosed.getAndSet(true)) {
-            lifecycle.discard();
+            label.run(lifecycle::discard);
             terminate(PoolState.STOPPED);
         }
-        termination.join();
-        if (!thread.equals(Thread.currentThread())) {
+        if (label.includesCaller() || thread.equals(Thread.currentThread())) { // It would wait for itself.
+            var unused = termination.thenRun(() -> SafeClose.close(failureMetrics));
+            PoolRun run = lifecycle.current();
+            if (run != null) {
+                run.pool().awaitComponentsIfListener();
+            }
+        } else {
+            termination.join();
             Threads.joinAll(List.of(thread), THREAD_EXIT_WAIT_MS);
+            SafeClose.close(failureMetrics);
         }
-        SafeClose.close(failureMetrics);
     }
 }

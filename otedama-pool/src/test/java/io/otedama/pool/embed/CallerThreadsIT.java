@@ -2,8 +2,10 @@ package io.otedama.pool.embed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.PoolState;
 import io.otedama.Treasury;
 import io.otedama.account.Account;
+import io.otedama.event.PoolEvent;
 import io.otedama.internal.Threads;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
@@ -15,6 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -34,13 +38,18 @@ class CallerThreadsIT {
     @TempDir
     Path data;
 
+    private final List<String> errors = new CopyOnWriteArrayList<>();
     private RegtestServer node;
     private Otedama pool;
 
     @BeforeEach
     void start() {
         node = RegtestServer.start(RegtestChain.builder().build());
-        pool = Otedama.builder()
+        pool = builder().start();
+    }
+
+    private OtedamaBuilder builder() {
+        return Otedama.builder()
                 .node(node.url())
                 .wallet(node.url())
                 .address(node.newWalletAddress())
@@ -48,7 +57,7 @@ class CallerThreadsIT {
                 .listen("127.0.0.1:0")
                 .noDashboard()
                 .data(data)
-                .start();
+                .errorHandler((where, error, fatal) -> errors.add(where));
     }
 
     @AfterEach
@@ -143,6 +152,49 @@ class CallerThreadsIT {
         assertCanWaitForItself(treasury()::withdrawable);
         assertCanWaitForItself(treasury()::finances);
         assertCanWaitForItself(treasury()::earnings);
+    }
+
+    @Test
+    void aListenerCanCloseThePoolAndReceivesTheRemainingEvents() {
+        List<String> seen = new CopyOnWriteArrayList<>();
+        pool.pool().on(PoolEvent.StateChanged.class, changed -> seen.add(changed.state()));
+        pool.pool().on(PoolEvent.Banned.class, banned -> {
+            pool.close();
+            seen.add("closed as " + pool.pool().state());
+        });
+
+        pool.pool().control().orElseThrow().ban("203.0.113.0/24", Duration.ofHours(1), "test");
+
+        assertClosesCompletely();
+        assertThat(seen).endsWith("closed as STOPPED", "DRAINING", "STOPPED");
+    }
+
+    @Test
+    void aCallbackOfAFutureCanCloseThePoolWhileAListenerWaitsForIt() {
+        CompletableFuture<Void> closed = new CompletableFuture<>();
+        pool.pool().on(PoolEvent.StateChanged.class, changed -> closed.join());
+        Thread caller = Thread.currentThread();
+        AtomicInteger names = new AtomicInteger();
+        while (!closed.isDone()) {
+            pool.accounts()
+                    .put(Account.named("customer" + names.incrementAndGet()))
+                    .thenRun(() -> {
+                        if (!Thread.currentThread().equals(caller)) { // Else it was added after the completion.
+                            pool.close();
+                            closed.complete(null);
+                        }
+                    })
+                    .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                    .join();
+        }
+
+        assertClosesCompletely();
+    }
+
+    private void assertClosesCompletely() {
+        assertThat(pool.awaitTermination()).isEqualTo(PoolState.STOPPED);
+        assertThat(errors).isEmpty();
+        builder().build().close(); // Fails while the data directory is locked.
     }
 
     /** Repeats, because a callback that is added after the completion runs on the caller's thread. */
