@@ -7,6 +7,9 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.ImmediateEventExecutor;
+import io.netty.util.concurrent.Promise;
 import io.netty.util.concurrent.RejectedExecutionHandlers;
 import io.otedama.annotation.Internal;
 import io.otedama.internal.ThreadLabel;
@@ -45,8 +48,16 @@ public final class LoopGroup extends MultiThreadIoEventLoopGroup {
     @Override
     protected IoEventLoop newChild(Executor executor, IoHandlerFactory io, Object... args) {
         ThreadWatch watch = ThreadWatch.current();
+        Promise<Void> terminated = ImmediateEventExecutor.INSTANCE.newPromise();
+        Executor reporting = loop -> executor.execute(() -> {
+            try {
+                loop.run();
+            } finally {
+                terminated.trySuccess(null);
+            }
+        });
         return new SingleThreadIoEventLoop(
-                this, executor, io, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), MAX_TASKS_MS) {
+                this, reporting, io, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), MAX_TASKS_MS) {
             private final RegistrationQueue accepted = new RegistrationQueue(this);
 
             @Override
@@ -56,6 +67,12 @@ public final class LoopGroup extends MultiThreadIoEventLoopGroup {
                 }
                 accepted.add(registration);
                 return registration;
+            }
+
+            /** Netty's own future notifies the group on a global thread, which would outlive the pool by a second. */
+            @Override
+            public Future<?> terminationFuture() {
+                return terminated;
             }
 
             @Override

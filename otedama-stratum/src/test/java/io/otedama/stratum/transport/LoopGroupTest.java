@@ -11,6 +11,7 @@ import io.otedama.stratum.client.OwnLoop;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,20 @@ class LoopGroupTest {
     void clientLoopClosesSocketsOnShutdown() throws Exception {
         OwnLoop own = new OwnLoop("test");
         assertClosed(own.loop(), () -> own.close(0));
+    }
+
+    @Test
+    void terminationNeedsNoThreadThatOutlivesTheLoops() throws Exception {
+        CompletableFuture<String> notifier = new CompletableFuture<>();
+        try (EventLoops loops = new EventLoops("test", 0, 1, false)) {
+            var unused = loops.loops()
+                    .get(0)
+                    .terminationFuture()
+                    .addListener(
+                            done -> notifier.complete(Thread.currentThread().getName()));
+        }
+
+        assertThat(notifier.get(60, TimeUnit.SECONDS)).startsWith("test-loop");
     }
 
     private static void assertClosed(EventLoop loop, Runnable shutdown) throws Exception {
