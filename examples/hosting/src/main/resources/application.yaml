@@ -32,9 +32,7 @@ spring:
   task.scheduling.pool.size: 2 # a slow mail server must not delay the ledger mirror
   mvc.problemdetails.enabled: true
   jackson:
-    deserialization:
-      accept-float-as-int: false # otherwise a commission of 3.5 would become 3 basis points
-      fail-on-unknown-properties: true
+    deserialization.fail-on-unknown-properties: true
     mapper.allow-coercion-of-scalars: false # otherwise a commission of "" would become the pool's fee
     read.strict-duplicate-detection: true
   mail.properties:

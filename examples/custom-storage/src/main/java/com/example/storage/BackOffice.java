@@ -5,12 +5,13 @@ import com.sun.net.httpserver.HttpHandler;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.error.StaleVersionException;
 import io.otedama.pool.embed.Otedama;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.util.concurrent.CompletionException;
 
 /** Stands in for the application's web layer. It checks no credentials, so serve it on loopback only. */
 record BackOffice(Otedama pool, UserTable users, PrometheusMeterRegistry registry) implements HttpHandler {
@@ -42,8 +43,8 @@ record BackOffice(Otedama pool, UserTable users, PrometheusMeterRegistry registr
                     : pool.balance(name)
                             .map(balance -> new Response(200, balance + "\n"))
                             .orElse(NOT_FOUND);
-        } catch (CompletionException rejected) {
-            return new Response(409, rejected.getCause().getMessage() + "\n");
+        } catch (ConfigurationException | StaleVersionException rejected) {
+            return new Response(409, rejected.getMessage() + "\n");
         } catch (SQLException | PoolException e) {
             return new Response(503, e.getMessage() + "\n");
         }
@@ -56,9 +57,13 @@ record BackOffice(Otedama pool, UserTable users, PrometheusMeterRegistry registr
             return new Response(400, "Send the payout address, a space and the mining password\n");
         }
         String ticker = pool.pool().coins().get(0).ticker();
-        pool.accounts()
-                .put(Account.named(name).withPayout(ticker, Payout.to(fields[0], 10_000)))
-                .join();
+        pool.accounts().update(name, account -> {
+            Account wanted = account.withPayout(ticker, Payout.to(fields[0]));
+            if (account.version() > 0 && !wanted.equals(account)) { // A sign-up must not redirect someone's payouts.
+                throw new StaleVersionException(name, 0, account.version());
+            }
+            return wanted;
+        });
         return users.add(name, fields[1]) ? new Response(201, "Created\n") : new Response(409, "The name is taken\n");
     }
 }

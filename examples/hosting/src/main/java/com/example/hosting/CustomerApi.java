@@ -3,11 +3,12 @@ package com.example.hosting;
 import com.example.hosting.Customers.Customer;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
-import io.otedama.error.StaleVersionException;
+import java.math.BigDecimal;
 import java.security.Principal;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.converter.HttpMessageNotReadableException;
@@ -47,11 +48,14 @@ class CustomerApi {
     @PostMapping("/customers")
     @ResponseStatus(HttpStatus.CREATED)
     Login signUp(@RequestBody Customer customer) {
-        // The pool validates the name, the address and the commission.
+        // The pool validates the name and the address.
         require(StringUtils.hasText(customer.name()), "name is required");
         require(StringUtils.hasText(customer.address()), "address is required");
         require(customer.email() != null && customer.email().matches("[^@\\s]+@[^@\\s]+"), "email is not valid");
         require(!customer.name().equals(Security.STAFF), "name is reserved");
+        require(
+                isPercentage(customer.commissionPercent()),
+                "commissionPercent: must be 0 to 100, with at most two decimals");
         String password = UUID.randomUUID().toString();
         customers.signUp(customer, passwords.encode(password));
         return new Login(customer.name(), password);
@@ -96,14 +100,16 @@ class CustomerApi {
         String detail = e.getCause() instanceof MismatchedInputException mismatch
                         && !mismatch.getPath().isEmpty()
                 ? mismatch.getPath().get(0).getPropertyName()
-                        + ": is an unknown field, or has the wrong type. A commission is a whole number, and 100 is 1%"
+                        + ": is an unknown field, or has the wrong type. A commission is a number, in percent"
                 : "The body is not valid JSON, or has a duplicate key";
         return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, detail);
     }
 
-    @ExceptionHandler
-    ProblemDetail conflict(StaleVersionException e) {
-        return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, e.getMessage());
+    private static boolean isPercentage(@Nullable BigDecimal value) {
+        return value == null
+                || (value.signum() >= 0
+                        && value.compareTo(BigDecimal.valueOf(100)) <= 0
+                        && value.stripTrailingZeros().scale() <= 2);
     }
 
     private static void require(boolean condition, String problem) {

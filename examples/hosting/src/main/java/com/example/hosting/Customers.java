@@ -3,6 +3,7 @@ package com.example.hosting;
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
 import io.otedama.pool.embed.Otedama;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +24,12 @@ import org.springframework.web.server.ResponseStatusException;
 class Customers {
     private static final String TICKER = "BTC";
 
-    /** @param commissionBasisPoints in hundredths of a percent; null for the pool's fee */
+    /** @param commissionPercent with at most two decimals; null for the pool's fee */
     record Customer(
             String name,
             String email,
             String address,
-            @Nullable Integer commissionBasisPoints) {}
+            @Nullable BigDecimal commissionPercent) {}
 
     private final Otedama pool;
     private final JdbcClient database;
@@ -42,17 +43,22 @@ class Customers {
 
     @Transactional
     void signUp(Customer customer, String passwordHash) {
-        Integer commission = customer.commissionBasisPoints();
-        int added = database.sql("INSERT INTO customers VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING")
+        BigDecimal commission = customer.commissionPercent();
+        int added = database.sql("INSERT INTO customers (name, email, password_hash, address, commission_percent)"
+                        + " VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING")
                 .params(customer.name(), customer.email(), passwordHash, customer.address(), commission)
                 .update();
         if (added == 0) {
             throw new ResponseStatusException(HttpStatus.CONFLICT, "This name is taken");
         }
-        Account account = Account.named(customer.name()).withPayout(TICKER, Payout.to(customer.address()));
-        pool.accounts()
-                .put(commission == null ? account : account.withFee(commission))
-                .join();
+        pool.accounts().update(customer.name(), account -> {
+            Account paid = account.withPayout(TICKER, Payout.to(customer.address()));
+            Account wanted = commission == null ? paid.withPoolFee() : paid.withFeePercent(commission);
+            if (account.version() > 0 && !wanted.equals(account)) {
+                throw new ResponseStatusException(HttpStatus.CONFLICT, "The pool has another account of this name");
+            }
+            return wanted;
+        });
     }
 
     /** Changes the payout address. The pool then suspends the customer's payouts for its address delay. */
@@ -61,10 +67,14 @@ class Customers {
         database.sql("UPDATE customers SET address = ? WHERE name = ?")
                 .params(address, name)
                 .update();
-        Account account = pool.accounts().find(name).orElseThrow();
-        Payout payout =
-                new Payout(Payout.to(address).payTo(), account.payout(TICKER).threshold());
-        pool.accounts().put(account.withPayout(TICKER, payout)).join();
+        pool.accounts().update(name, account -> {
+            if (account.version() == 0) { // After a restore of an old copy. A new account would lack the commission.
+                throw new ResponseStatusException(HttpStatus.CONFLICT, "The pool has no account of this name");
+            }
+            Payout payout = new Payout(
+                    Payout.to(address).payTo(), account.payout(TICKER).threshold());
+            return account.withPayout(TICKER, payout);
+        });
     }
 
     /** Returns a link that shows the customer's account on the pool's dashboard, and revokes the previous link. */

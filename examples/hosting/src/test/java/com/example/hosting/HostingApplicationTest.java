@@ -129,23 +129,30 @@ class HostingApplicationTest {
     /** Returns the customer's credentials. */
     private String signUp(String address) throws Exception {
         String customer = """
-                {"name": "alice", "email": "alice@customer.example", "address": "%s", "commissionBasisPoints": 500}""";
+                {"name": "alice", "email": "alice@customer.example", "address": "%s", "commissionPercent": 5}""";
         String valid = customer.formatted(address);
         assertThatThrownBy(() -> new TestMiner(chain, pool.stratumAddress(), "alice.rig1", "x"))
                 .isInstanceOf(IllegalStateException.class);
         assertThat(status("POST", "/customers", "staff:wrong", valid)).isEqualTo(401);
         assertRejected(customer.formatted("nonsense"), "payouts.BTC.payTo[0].address: address nonsense is not valid");
-        assertRejected(valid.replace(": 500", ": 3.5"), "commissionBasisPoints: ");
-        assertRejected(valid.replace(": 500", ": \"\""), "commissionBasisPoints: ");
-        assertRejected(valid.replace("commissionBasisPoints", "commission"), "commission: ");
-        assertRejected(valid.replace(": 500", ": 500, \"commissionBasisPoints\": 0"), "The body is not valid JSON");
+        assertRejected(valid.replace(": 5", ": 3.125"), "commissionPercent: ");
+        assertRejected(valid.replace(": 5", ": 101"), "commissionPercent: ");
+        assertRejected(valid.replace(": 5", ": \"\""), "commissionPercent: ");
+        assertRejected(valid.replace("commissionPercent", "commission"), "commission: ");
+        assertRejected(valid.replace(": 5", ": 5, \"commissionPercent\": 0"), "The body is not valid JSON");
 
         String login = "alice:"
                 + JsonPath.read(call("POST", "/customers", STAFF, valid).body(), "$.password");
 
         assertThat(status("POST", "/customers", STAFF, valid)).isEqualTo(409);
         assertThat(status("POST", "/customers", login, valid)).isEqualTo(403);
-        return login;
+        assertThat(call("GET", "/me", login, "").body()).contains("\"commissionPercent\":5");
+
+        // As after a crash before the row was committed: the same request completes, and another takes nothing over.
+        application.getBean(JdbcClient.class).sql("DELETE FROM customers").update();
+        assertThat(status("POST", "/customers", STAFF, customer.formatted(upstream.address("thief"))))
+                .isEqualTo(409);
+        return "alice:" + JsonPath.read(call("POST", "/customers", STAFF, valid).body(), "$.password");
     }
 
     private void assertRejected(String customer, String detail) throws Exception {
