@@ -1,10 +1,10 @@
 -- The company's own record of each customer. It survives a restore of the pool's data directory.
 CREATE TABLE IF NOT EXISTS customers (
-    name               TEXT PRIMARY KEY,
-    email              TEXT NOT NULL,
-    password_hash      TEXT NOT NULL,
-    address            TEXT NOT NULL,
-    commission_percent TEXT -- SQLite has no exact decimals
+    name                    TEXT PRIMARY KEY,
+    email                   TEXT NOT NULL,
+    password_hash           TEXT NOT NULL,
+    address                 TEXT NOT NULL,
+    commission_basis_points INTEGER
 );
 
 CREATE TABLE IF NOT EXISTS notices (

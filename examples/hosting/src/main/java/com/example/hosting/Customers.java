@@ -44,9 +44,11 @@ class Customers {
     @Transactional
     void signUp(Customer customer, String passwordHash) {
         BigDecimal commission = customer.commissionPercent();
-        int added = database.sql("INSERT INTO customers (name, email, password_hash, address, commission_percent)"
-                        + " VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING")
-                .params(customer.name(), customer.email(), passwordHash, customer.address(), commission)
+        // SQLite has no exact decimals, so the row has hundredths of a percent.
+        Integer stored =
+                commission == null ? null : commission.movePointRight(2).intValueExact();
+        int added = database.sql("INSERT INTO customers VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING")
+                .params(customer.name(), customer.email(), passwordHash, customer.address(), stored)
                 .update();
         if (added == 0) {
             throw new ResponseStatusException(HttpStatus.CONFLICT, "This name is taken");
@@ -84,7 +86,8 @@ class Customers {
     }
 
     Customer get(String name) {
-        return database.sql("SELECT * FROM customers WHERE name = ?")
+        return database.sql(
+                        "SELECT *, commission_basis_points / 100.0 AS commission_percent FROM customers WHERE name = ?")
                 .param(name)
                 .query(Customer.class)
                 .single();
