@@ -9,6 +9,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.CustomWork;
+import io.otedama.payout.HybridScheme;
 import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.share.ShareVerdict;
@@ -37,6 +38,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the payout terms that successive starts write to the journal, and how {@code check} previews them. */
 class TermsAtStartTest {
@@ -137,6 +140,23 @@ class TermsAtStartTest {
                             RecordType.CONFIG, record -> ConfigRecord.of(record).handover()))
                     .last()
                     .isNotEqualTo(ConfigRecord.Handover.STANDARD);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"16, STANDARD", "17, KEEP_WINDOW"})
+    @SuppressWarnings("try")
+    void hybridsWindowIsKeptOnceEveryClusterNodeCanReplayThat(int format, String handover) throws Exception {
+        try (PayoutSchemes.Registration plugIn = PayoutSchemes.register(List.of(new HybridScheme()))) {
+            journal.bootFormat = 16;
+            runPool("hybrid:reserve=500000000000");
+            journal.bootFormat = format;
+            runPool("prop");
+
+            assertThat(records(
+                            RecordType.CONFIG,
+                            record -> ConfigRecord.of(record).handover().name()))
+                    .containsExactly("STANDARD", handover);
         }
     }
 

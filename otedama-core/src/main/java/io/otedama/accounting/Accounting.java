@@ -218,6 +218,7 @@ public final class Accounting implements AutoCloseable {
         boolean startsAccounts = boot.supportsAccounts() && !state.rules.supportsAccounts();
         state.rules.onBoot(boot);
         state.schemes.rewards().onBoot();
+        state.schemes.debts().onBoot();
         if (startsAccounts) {
             state.schemes.onAccountsSupported();
         }
@@ -260,6 +261,10 @@ public final class Accounting implements AutoCloseable {
             case RESTORE_OPENED -> {
                 state.restores.onOpened(record);
                 state.reconciliations.onRestored();
+            }
+            case SCHEME_DEBTS -> {
+                state.schemes.debts().onAnnounced(record.amounts());
+                return; // With new terms, the scheme could credit a part of these amounts.
             }
             case RESTORE_EXTENDED -> state.restores.extendBackTo(record.sinceMillis());
             case LOST_PAYMENT -> {

@@ -51,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>These rules end a scheme that bears the risk at any change, and a hybrid if shares are counted differently. A plug-in
  * may still have debts then, so the record can override them with a {@link Handover}, which {@link #forecast} chooses.
+ * Debts that no book takes over become {@link SchemeDebts}.
  */
 public final class ActiveSchemes implements ReserveAccount {
     /**
@@ -66,6 +67,7 @@ public final class ActiveSchemes implements ReserveAccount {
     private final BooleanSupplier openRounds;
     private final PayoutPauses pauses = new PayoutPauses();
     private final BackupDebts backupDebts = new BackupDebts();
+    private final SchemeDebts debts;
     private final ShareRewards rewards;
     private final OwnFees ownFees;
     private final ShareCredits shareCredits;
@@ -92,6 +94,7 @@ public final class ActiveSchemes implements ReserveAccount {
         this.openRounds = openRounds;
         this.accounts = accounts;
         this.ledger = ledger;
+        this.debts = new SchemeDebts(accounts);
         this.source = new SchemeTails.Source(journal, owners, pauses, new TailReader());
         this.rewards = new ShareRewards(rules, journal.isPoolPaid());
         this.ownFees = ownFees;
@@ -219,6 +222,11 @@ public final class ActiveSchemes implements ReserveAccount {
         return backupDebts;
     }
 
+    /** Returns what earlier schemes have left unpaid. */
+    public SchemeDebts debts() {
+        return debts;
+    }
+
     boolean mayHoldCredits() {
         return current != null && current.book().bearsRisk() && !(current.book() instanceof PerShareBook);
     }
@@ -339,6 +347,9 @@ public final class ActiveSchemes implements ReserveAccount {
 
     void onTerms(ConfigRecord record) {
         hasModernTerms = true;
+        if (current != null && record.handover() == Handover.KEEP_WINDOW) {
+            keepWindow(current);
+        }
         SchemeInstance carried = record.handover() == Handover.STANDARD ? null : current;
         if (carried != null) {
             settle(carried.book(), record.handover(), jobTerms, currentReserve());
@@ -357,8 +368,29 @@ public final class ActiveSchemes implements ReserveAccount {
                 carryOver(carried, termsOf(record));
             }
         }
+        debts.onChange(ledger.sequence());
         deposit();
         publishTerms();
+    }
+
+    /** Ends a hybrid, except for its window. */
+    private void keepWindow(SchemeInstance hybrid) {
+        endCurrent();
+        // A snapshot restores a replaced scheme without its fee, and the book must price later shares as that one
+        // would.
+        SchemeInstance kept = SchemeInstance.open(hybrid.terms(), 0, source);
+        kept.book().read(new StateReader(state(hybrid.book())));
+        replaced.add(new ReplacedScheme(kept, ledger.sequence()));
+    }
+
+    /** A coinbase that pays its finder may belong to a pool without an address, which could not pay a window. */
+    private boolean canKeepWindow(PayoutTerms next) {
+        SchemeInstance successor = newInstance(next);
+        try {
+            return replaced.size() < MAX_REPLACED && successor.book().direct() != DirectPayment.OWNER;
+        } finally {
+            successor.close();
+        }
     }
 
     /** Lets a book credit what it can under its own settings, before its state is carried over. */
@@ -397,6 +429,9 @@ public final class ActiveSchemes implements ReserveAccount {
         }
         if (work == UnpaidWork.NONE) {
             return trial.forecast(later);
+        }
+        if (work == UnpaidWork.DISCARDED && canKeepWindow(later)) {
+            return new ChangeForecast(UnpaidWork.PAID_BESIDE, Handover.KEEP_WINDOW, trial.lostAtEnd());
         }
         return new ChangeForecast(
                 work, Handover.STANDARD, work == UnpaidWork.PAID_BESIDE ? trial.unfunded() : trial.lostAtEnd());
@@ -542,6 +577,7 @@ public final class ActiveSchemes implements ReserveAccount {
         if (current != null) {
             current.book().end(currentReserve());
             current.close();
+            debts.reduceAnnounced((account, debt) -> backupDebts.deductFrom(ledger.owner(account), debt));
             backupDebts.clear();
             current = null;
             convertsCredits = false;
@@ -594,7 +630,7 @@ public final class ActiveSchemes implements ReserveAccount {
     void publishTerms() {
         if (jobTerms != null && !pauses.isPaused()) {
             for (ReplacedScheme scheme : replaced) {
-                scheme.book().onTerms(jobTerms, this);
+                scheme.onTerms(jobTerms, this);
             }
             removeReplaced(ReplacedScheme::isPaid);
             if (current != null) {

@@ -123,9 +123,7 @@ final class BlockWeigher {
         long firstShare = firstShare();
         BlockTerms terms = terms(current, payoutTerms);
         BlockWeighing weighing = weighing(
-                current,
-                payoutTerms,
-                book -> book == current ? value.weigh(book, finder) : book.weigh(ReplacedScheme.LATER_SHARES_ACCOUNT));
+                current, payoutTerms, book -> book == current ? value.weigh(book, finder) : weighReplaced(book, value));
         activeSchemes.replaced().stream()
                 .filter(replaced -> replaced.book().isRoundBased())
                 .forEach(replaced -> replaced.prepaid().endRound());
@@ -144,6 +142,10 @@ final class BlockWeigher {
         return block;
     }
 
+    private static BlockWeights weighReplaced(PayoutBook book, BlockValue value) {
+        return (book.bearsRisk() ? value : BlockValue.OF_LATEST_SHARE).weigh(book, ReplacedScheme.LATER_SHARES_ACCOUNT);
+    }
+
     private BlockTerms terms(PayoutBook current, PayoutTerms terms) {
         boolean modern = activeSchemes.hasModernTerms();
         int donation =
@@ -158,7 +160,10 @@ final class BlockWeigher {
     private BlockWeighing weighing(PayoutBook current, PayoutTerms terms, Function<PayoutBook, BlockWeights> weigh) {
         List<SchemePart> schemes = new ArrayList<>();
         for (ReplacedScheme replaced : activeSchemes.replaced()) {
-            schemes.add(part(replaced.lastShare(), replaced.book(), weigh.andThen(replaced.prepaid()::separate)));
+            // Behind another scheme, a hybrid's window would divide that one's whole remainder, subsidy included.
+            schemes.add(
+                    replaced.isHybrid() ? 0 : schemes.size(),
+                    part(replaced.lastShare(), replaced.book(), weigh.andThen(replaced.prepaid()::separate)));
         }
         schemes.add(part(SchemePart.CURRENT, current, weigh));
         boolean paysMiners = schemes.size() > 1 || activeSchemes.isHybrid();
@@ -174,7 +179,7 @@ final class BlockWeigher {
         BlockWeights weights = weigh.apply(book);
         boolean isFading = !isRound
                 && lastShare != SchemePart.CURRENT
-                && !book.decayingScores().isEmpty();
+                && (book.bearsRisk() || !book.decayingScores().isEmpty());
         return new SchemePart(lastShare, isRound, isEmpty && weights.total().equals(BigInteger.ONE), isFading, weights);
     }
 

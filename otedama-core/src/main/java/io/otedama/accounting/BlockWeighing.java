@@ -3,13 +3,14 @@ package io.otedama.accounting;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.payout.BlockWeights;
+import java.util.Comparator;
 import java.util.List;
 
 /**
  * The weights (each account's proportion of the reward) that each payout scheme computed for a block when it was found.
  * They are kept per scheme, so that the round of an orphaned block is added only to a later round of the same scheme.
  *
- * @param schemes the weights of every scheme that had shares to pay for, oldest scheme first; a single entry if
+ * @param schemes the weights of every scheme that had shares to pay for, replaced hybrids first and then by age; a single entry if
  *     {@code isLegacy} is true
  * @param isLegacy whether the block was weighed by the {@linkplain LedgerRules rules of an older release}, which
  *     combined all schemes into one entry immediately
@@ -48,7 +49,7 @@ record BlockWeighing(
     private SchemePart schemeAt(long sequence) {
         return schemes.stream()
                 .filter(part -> part.lastShare() >= sequence)
-                .findFirst()
+                .min(Comparator.comparingLong(SchemePart::lastShare))
                 .orElseThrow();
     }
 

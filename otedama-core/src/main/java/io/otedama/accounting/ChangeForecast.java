@@ -17,6 +17,13 @@ public record ChangeForecast(UnpaidWork work, Handover handover, Map<String, Lon
 
     /** Returns whether the losses are upper bounds, because the old book can still pay until its window has passed. */
     public boolean mayStillPay() {
-        return work == UnpaidWork.PAID_BESIDE;
+        return work == UnpaidWork.PAID_BESIDE && handover == Handover.STANDARD;
+    }
+
+    /** Returns the effect in a journal whose readers cannot keep a hybrid's window. */
+    public ChangeForecast withoutWindow() {
+        return handover == Handover.KEEP_WINDOW
+                ? new ChangeForecast(UnpaidWork.DISCARDED, Handover.STANDARD, losses)
+                : this;
     }
 }

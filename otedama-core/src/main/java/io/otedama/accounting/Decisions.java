@@ -106,6 +106,7 @@ final class Decisions {
         int to = accounts.acquire(correction.to());
         ledger.post(to, Bucket.PAYABLE, amount);
         restoreOffsets.onCorrection(correction);
+        schemes.debts().onCorrection(correction.reference());
         references.add(correction.reference(), new CorrectionReferences.Use(from, to, amount, correction.sequence()));
         schemes.publishTerms();
     }

@@ -2,6 +2,7 @@ package io.otedama.accounting;
 
 import static io.otedama.accounting.LedgerRules.ACCESS;
 import static io.otedama.accounting.LedgerRules.ACCOUNTS;
+import static io.otedama.accounting.LedgerRules.BLOCK_VALUES;
 import static io.otedama.accounting.LedgerRules.FUNDS;
 import static io.otedama.accounting.LedgerRules.HOSTING;
 import static io.otedama.accounting.LedgerRules.KEEP_HISTORY;
@@ -134,7 +135,8 @@ final class LedgerState {
                         new Section(ROUTINE, outsideSends::write, outsideSends::read),
                         new Section(ROUTINE, registry.workerGaps()::write, registry.workerGaps()::read),
                         new Section(ROUTINE, registry.accountGaps()::write, registry.accountGaps()::read),
-                        new Section(ROUTINE, customers.formerAddresses()::write, customers.formerAddresses()::read))
+                        new Section(ROUTINE, customers.formerAddresses()::write, customers.formerAddresses()::read),
+                        new Section(BLOCK_VALUES, schemes.debts()::write, schemes.debts()::read))
                 .filter(section -> section.since <= format);
     }
 

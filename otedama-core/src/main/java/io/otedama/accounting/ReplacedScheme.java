@@ -5,9 +5,11 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.payout.BlockWeights;
 import io.otedama.payout.CreditedShare;
+import io.otedama.payout.JobTerms;
 import io.otedama.payout.PayoutBook;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.payout.PplnsScheme;
+import io.otedama.payout.ReserveAccount;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +27,9 @@ import java.util.TreeMap;
  * <p>A window-based scheme is dropped when the last share from before the change leaves its window. A round-based
  * scheme is dropped only when a later block matures, so that its last round is still paid if a block is orphaned in
  * between.
+ *
+ * <p>Of a replaced hybrid, only the window counts. Its miners receive their part of each block as {@linkplain #combineFading
+ * decaying scores} do, because the price that it retains belongs to the shares of the later schemes.
  */
 final class ReplacedScheme {
     /** The placeholder account for shares after the replacement. No real share has this account. */
@@ -32,6 +37,17 @@ final class ReplacedScheme {
 
     /** The weights that {@link #combine} returns are in units of 2^-64 of the scheme's own weights. */
     static final int SCALE_BITS = 64;
+
+    /** A replaced hybrid still prices the later shares, which are another scheme's to pay. */
+    private static final ReserveAccount NO_RESERVE = new ReserveAccount() {
+        @Override
+        public long balance() {
+            return 0;
+        }
+
+        @Override
+        public void credit(int account, long amount) {}
+    };
 
     private final SchemeInstance scheme;
     private final PayoutBook book;
@@ -65,6 +81,15 @@ final class ReplacedScheme {
 
     boolean scalesReserve() {
         return PplnsScheme.isAmongNamed(scheme.terms());
+    }
+
+    /** Returns whether the book is a hybrid's, the only kind that bears the risk and is kept. */
+    boolean isHybrid() {
+        return book.bearsRisk();
+    }
+
+    void onTerms(JobTerms terms, ReserveAccount reserve) {
+        book.onTerms(terms, isHybrid() ? NO_RESERVE : reserve);
     }
 
     /** Passes a share from after the replacement to this scheme. Allocates nothing. */

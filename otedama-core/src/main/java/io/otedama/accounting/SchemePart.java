@@ -13,8 +13,8 @@ import java.util.Map;
  *     still the current scheme when the block was found
  * @param isRound whether the block ended a round, whose shares count towards the next block if this one is orphaned
  * @param isEmpty whether that round had no shares, in which case the block's finder has all the weight
- * @param isFading whether these are the {@linkplain ReplacedScheme#combineFading decaying scores of a replaced scheme}, which a round
- *     never is
+ * @param isFading whether these are the {@linkplain ReplacedScheme#combineFading decaying scores of a replaced scheme} or the
+ *     window of a replaced hybrid, which a round never is
  */
 record SchemePart(long lastShare, boolean isRound, boolean isEmpty, boolean isFading, BlockWeights weights) {
     static final long CURRENT = Long.MAX_VALUE;

@@ -187,7 +187,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             untrackedPayments =
                     LedgerWarnings.untrackedPayments(accounting, coin.chain(), coin.manualPayments(), clock);
         }
-        ConfigRecord terms = PayoutSchemeChange.record(accounting, coin.terms(), coin.chain(), now);
+        ConfigRecord terms = PayoutSchemeChange.record(accounting, coin.terms(), coin.chain(), bootFormat, now);
         PayoutSchemeChange.requireFormat(accounting, coin.terms(), terms, bootFormat);
         if (terms != null) {
             startupRecords.add(terms);
@@ -196,7 +196,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         Stream.of(unpayable, untrackedPayments.get())
                 .filter(Objects::nonNull)
                 .forEach(problem -> coin.warn(LOG, problem.detail()));
-        PayoutSchemeChange.log(accounting, coin, LOG);
+        PayoutSchemeChange.log(accounting, coin, bootFormat, LOG);
         ComponentHealth ended = PayoutSchemeChange.unconfirmedEnd(accounting, coin);
         if (ended != null) {
             coin.warn(LOG, ended.detail() + ". " + ended.remedy());
@@ -216,8 +216,16 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     /** Writes the startup records, which are durable on return. The pipeline must be running. */
     public void open() {
-        startupRecords.forEach(gate::write);
+        for (RecordView record : startupRecords) {
+            if (record instanceof ConfigRecord) {
+                gate.ask(ledger -> PayoutSchemeChange.debtRecords(
+                                ledger, coin.terms(), coin.chain(), record.epochMillis()))
+                        .forEach(gate::write);
+            }
+            gate.write(record);
+        }
         startupRecords.clear();
+        PayoutSchemeChange.logDebts(gate.ask(ledger -> ledger.schemes().debts().list()), coin, LOG);
         boot = gate.ask(Accounting::bootNumber);
         journalsLosses = gate.ask(Accounting::takesReversals);
         finishApprovedSheet(); // First, because a backup may have been taken in the middle of it.
@@ -573,6 +581,8 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         health.accept(() ->
                 coin.labelled(Optional.ofNullable(unpaidBalances.namedHealth()).orElse(unpayable)));
         health.accept(() -> coin.labelled(endedScheme));
+        health.accept(() -> coin.labelled(
+                PayoutSchemeChange.debtsHealth(accounting.schemes().debts(), coin.chain())));
         health.accept(() -> coin.labelled(unpaidBalances.health()));
         health.accept(() -> coin.labelled(unpaidBalances.offsetHealth()));
 

@@ -8,6 +8,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.ActiveSchemes;
 import io.otedama.accounting.ChangeForecast;
 import io.otedama.accounting.FeeChange;
+import io.otedama.accounting.SchemeDebts;
 import io.otedama.accounting.UnpaidWork;
 import io.otedama.chain.Address;
 import io.otedama.chain.CoinUnit;
@@ -18,6 +19,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Log;
+import io.otedama.internal.Plurals;
 import io.otedama.operation.PrintedCommand;
 import io.otedama.operation.Reload;
 import io.otedama.payout.PayoutTerms;
@@ -25,7 +27,12 @@ import io.otedama.spi.BootRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.ConfigRecord.Handover;
+import io.otedama.spi.FundsRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,7 +99,7 @@ public final class PayoutSchemeChange {
             return "; miners may lose up to " + coins(lost, chain)
                     + " that they are owed, because the old scheme's debts end with its last unpaid share";
         }
-        return (lost == 0 ? "" : "; miners lose " + coins(lost, chain) + " that they are owed")
+        return (lost == 0 ? "" : "; miners lose " + coins(lost, chain) + " that they are owed, unless you pay it")
                 + (gained == 0 ? "" : "; miners are owed " + coins(gained, chain) + " more than before");
     }
 
@@ -121,19 +128,19 @@ public final class PayoutSchemeChange {
                 && forecast.losses().values().stream().allMatch(loss -> loss < 0);
         return hasOnlyGains // A miner's balance cannot be taken back.
                 ? "Keep the previous value until the scheme has paid its debts, or let the reserve bear the difference"
-                : "Keep the previous value, or pay the difference with " + correction(chain) + funding(chain)
-                        + ". The start logs each account's amount, if that is known";
+                : "Keep the previous value, or pay the difference with " + correction("pool:reserve", chain)
+                        + funding(chain) + ". The start logs each account's amount, if that is known";
     }
 
-    /** A scheme has debts because the reserve is empty, and a correction cannot overdraw it. */
-    private static PrintedCommand correction(Network chain) {
+    private static PrintedCommand correction(String from, Network chain) {
         return LEDGER_CORRECT
                 .command()
-                .with("--from", "pool:reserve")
+                .with("--from", from)
                 .with("--reason", "scheme-change")
                 .coin(chain);
     }
 
+    /** A scheme has debts because the reserve is empty, and a correction cannot overdraw it. */
     private static String funding(Network chain) {
         return ", or from pool:fee. If neither has enough mature funds,"
                 + " send coins to the wallet and book them with "
@@ -146,20 +153,109 @@ public final class PayoutSchemeChange {
                 || !forecast.losses().isEmpty();
     }
 
-    /** Logs the effect of starting this coin, with the amounts that the operator needs to make up for a loss. */
-    static void log(Accounting accounting, MinedCoin coin, Log log) {
+    /**
+     * Logs the effect of starting this coin, with the amounts that the operator needs to make up for a loss. Those that the
+     * ledger will keep are left to {@link #logDebts}.
+     *
+     * @param bootFormat the format of the BOOT record that this start will write
+     */
+    static void log(Accounting accounting, MinedCoin coin, int bootFormat, Log log) {
+        boolean keepsClaims = keepsClaims(accounting, bootFormat);
         feeWarning(accounting, coin.terms(), coin.chain()).ifPresent(warning -> coin.warn(log, warning.toString()));
-        forecast(accounting, coin.terms(), coin.chain()).ifPresent(forecast -> {
-            boolean isUnconfirmed = coin.terms() == null && !coin.keepsRewards();
-            describe(accounting, coin.terms(), coin.chain(), forecast)
-                    .map(change -> coin.message("payout scheme change: " + change))
-                    .ifPresent(isUnconfirmed || needsWarning(forecast) ? log::warn : log::info);
-            forecast.losses()
-                    .forEach((account, loss) -> coin.warn(
-                            log,
-                            "payout scheme change: " + account
-                                    + effectOnAccount(accounting, forecast, account, loss, coin.chain())));
-        });
+        forecast(accounting, coin.terms(), coin.chain())
+                .map(forecast -> keepsClaims ? forecast : forecast.withoutWindow())
+                .ifPresent(forecast -> {
+                    boolean isUnconfirmed = coin.terms() == null && !coin.keepsRewards();
+                    describe(accounting, coin.terms(), coin.chain(), forecast)
+                            .map(change -> coin.message("payout scheme change: " + change))
+                            .ifPresent(isUnconfirmed || needsWarning(forecast) ? log::warn : log::info);
+                    forecast.losses().forEach((account, loss) -> {
+                        if (!keepsClaims || !isDebt(forecast, loss)) {
+                            coin.warn(
+                                    log,
+                                    "payout scheme change: " + account
+                                            + effectOnAccount(accounting, forecast, account, loss, coin.chain()));
+                        }
+                    });
+                });
+    }
+
+    /** Returns whether every reader of the journal will support a replaced hybrid and {@link SchemeDebts}. */
+    private static boolean keepsClaims(Accounting accounting, int bootFormat) {
+        return accounting.tracksBlockValues() || boot(bootFormat).tracksBlockValues();
+    }
+
+    private static BootRecord boot(int format) {
+        return new BootRecord()
+                .encode(LittleEndian.bytes(MAX_RECORD_BYTES), 0, 0, Hash256.ZERO, "")
+                .withRules(format);
+    }
+
+    private static boolean isDebt(ChangeForecast forecast, long loss) {
+        return loss > 0 && !forecast.mayStillPay();
+    }
+
+    /** Returns the records of the debts that a change to these terms leaves unpaid. They must directly precede its CONFIG record. */
+    public static List<FundsRecord> debtRecords(
+            Accounting accounting, @Nullable PayoutTerms terms, Network chain, long nowMillis) {
+        List<Map<String, Long>> parts = new ArrayList<>();
+        forecast(accounting, terms, chain)
+                .filter(forecast -> accounting.tracksBlockValues())
+                .ifPresent(forecast -> forecast.losses().forEach((account, loss) -> {
+                    if (isDebt(forecast, loss)) {
+                        if (parts.isEmpty() || parts.get(parts.size() - 1).size() == FundsRecord.MAX_ACCOUNTS) {
+                            parts.add(new TreeMap<>());
+                        }
+                        parts.get(parts.size() - 1).put(account, loss);
+                    }
+                }));
+        return parts.stream()
+                .map(part -> FundsRecord.schemeDebts(nowMillis, part))
+                .toList();
+    }
+
+    static void logDebts(List<SchemeDebts.Debt> debts, MinedCoin coin, Log log) {
+        debts.forEach(debt -> coin.warn(
+                log,
+                "payout scheme change: " + debt.account() + " is still owed " + debt.amount()
+                        + " base units. Pay that with "
+                        + correction("pool:fee", coin.chain())
+                                .with("--to", debt.account())
+                                .with("--amount", debt.amount())
+                                .with("--reference", debt.reference())));
+    }
+
+    /** Returns the health issue of open debts, or null if there are none. Thread-safe. */
+    static @Nullable ComponentHealth debtsHealth(SchemeDebts debts, Network chain) {
+        SchemeDebts.Summary open = debts.summary().orElse(null);
+        if (open == null) {
+            return null;
+        }
+        SchemeDebts.Debt debt = open.oldest();
+        return ComponentHealth.degraded(
+                        "scheme debts",
+                        "an earlier payout scheme has left " + Plurals.count(open.count(), "debt") + " of "
+                                + coins(open.total(), chain) + " in total, which no block will pay")
+                .dueTo(
+                        HealthCode.SCHEME_DEBTS_UNPAID,
+                        "Pay the next debt with "
+                                + LEDGER_CORRECT
+                                        .command()
+                                        .with("--from", "pool:fee")
+                                        .with("--to", debt.account())
+                                        .with("--amount", debt.amount())
+                                        .with("--reason", "scheme-change")
+                                        .with("--reference", debt.reference())
+                                        .coin(chain)
+                                + ", or from pool:reserve. If neither has enough mature funds, send the total to"
+                                + " the wallet and book it with "
+                                + LEDGER_DEPOSIT
+                                        .command()
+                                        .with("--to", "pool:fee")
+                                        .with("--amount", open.total())
+                                        .with("--reason", "scheme-change")
+                                        .coin(chain)
+                                + " first. Each start logs the commands for all debts.");
     }
 
     private static String effectOnAccount(
@@ -168,9 +264,10 @@ public final class PayoutSchemeChange {
             return " gains " + -loss + " base units from the reserve";
         }
         // With a reference, the command pays once however often it is pasted.
-        String reference = "scheme-change-" + accounting.lastSequence() + "-"
-                + accounting.accounts().find(account);
-        PrintedCommand correction = correction(chain).with("--to", account).with("--reference", reference);
+        String reference = SchemeDebts.reference(
+                accounting.lastSequence(), accounting.accounts().find(account));
+        PrintedCommand correction =
+                correction("pool:reserve", chain).with("--to", account).with("--reference", reference);
         return forecast.mayStillPay()
                 ? " may lose up to " + loss + " base units. Once the old scheme has ended, pay what "
                         + LEDGER_STATEMENT.command(account).coin(chain) + " lacks with " + correction
@@ -230,9 +327,7 @@ public final class PayoutSchemeChange {
      */
     static void requireFormat(
             Accounting accounting, @Nullable PayoutTerms terms, @Nullable ConfigRecord change, int bootFormat) {
-        BootRecord boot = new BootRecord()
-                .encode(LittleEndian.bytes(MAX_RECORD_BYTES), 0, 0, Hash256.ZERO, "")
-                .withRules(bootFormat);
+        BootRecord boot = boot(bootFormat);
         if (terms != null && terms.paysFees() && !boot.supportsAccounts() && !accounting.supportsAccounts()) {
             throw new ConfigurationException(
                     "payout",
@@ -271,10 +366,11 @@ public final class PayoutSchemeChange {
      * Returns the CONFIG record to write, or null if these terms already apply.
      *
      * @param terms null if the pool keeps all rewards
+     * @param bootFormat the format of the BOOT record that this start will write
      * @throws ConfigurationException if the change would lose unpaid work
      */
     static @Nullable ConfigRecord record(
-            Accounting accounting, @Nullable PayoutTerms terms, Network chain, long nowMillis) {
+            Accounting accounting, @Nullable PayoutTerms terms, Network chain, int bootFormat, long nowMillis) {
         if (terms == null) {
             return accounting.terms().isEmpty()
                     ? null
@@ -285,8 +381,9 @@ public final class PayoutSchemeChange {
         if (accounting.schemes().hasModernTerms() && accounting.terms().equals(Optional.of(requested))) {
             return null;
         }
+        ChangeForecast forecast = accounting.schemes().forecast(requested);
         return record(requested, nowMillis)
-                .withHandover(accounting.schemes().forecast(requested).handover());
+                .withHandover((keepsClaims(accounting, bootFormat) ? forecast : forecast.withoutWindow()).handover());
     }
 
     /**

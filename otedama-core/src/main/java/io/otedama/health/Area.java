@@ -99,7 +99,8 @@ public enum Area {
             "A removed payout scheme",
             "docs/guides/fees.md#change-the-payout-scheme",
             "Without `payout`, every reward goes to the pool's address. The pool reports that if it had a"
-                    + " scheme before, because the key may have been lost by mistake."),
+                    + " scheme before, because the key may have been lost by mistake. It also reports the"
+                    + " debts that a replaced plug-in has left unpaid."),
     RESERVE(
             "The reserve",
             "docs/concepts/payouts.md#sizing-the-pps-reserve",

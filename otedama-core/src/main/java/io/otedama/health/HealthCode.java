@@ -177,6 +177,12 @@ public enum HealthCode {
             "the payout scheme was removed while miners are unpaid",
             "Neither `payout` nor `data` is set, so the pool ignores a ledger with unpaid balances"),
     SCHEME_REMOVED(Area.SCHEMES, COMPONENTS_PAYMENTS, "the payout scheme was removed while miners have unpaid work"),
+    SCHEME_DEBTS_UNPAID(
+            Area.SCHEMES,
+            COMPONENTS_PAYMENTS,
+            "an earlier payout scheme has left debts to miners",
+            Operation.LEDGER_CORRECT,
+            Operation.LEDGER_DEPOSIT),
     CREDIT_NO_SCHEME(Area.SCHEMES, COMPONENTS_PAYMENTS, "new shares count for no payout scheme"),
     UNPAYABLE_SCHEME_REMOVED(Area.SCHEMES, PAYMENTS, "no payout scheme will pay for the miners' earlier work"),
 

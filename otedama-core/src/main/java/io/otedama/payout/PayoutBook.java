@@ -61,7 +61,8 @@ import org.jspecify.annotations.Nullable;
  *   <dd>The old book stays open until its shares have been paid. It keeps receiving {@code onShare} and {@code
  *       afterBlock}, under a single account number and without a worker, so that its window advances. It receives
  *       {@code end} immediately if it bears the risk or has no unpaid shares: {@code firstShare} is 0 and no round
- *       is open.
+ *       is open. A hybrid's state is then restored into a new book, which stays open for its window; what that
+ *       book credits from the reserve is ignored.
  * </dl>
  *
  * <h2>Crediting from the reserve</h2>
@@ -75,9 +76,9 @@ import org.jspecify.annotations.Nullable;
  * or a parameter changes, and keeps them while {@code payout} is removed. It first tries the handover on copies of
  * the book, and journals the order of calls that preserves what each account is owed.
  *
- * <p>The debts are lost if another scheme takes over, or if {@code read} throws. A book that has a window and does
- * not bear the risk can pay them until that window has passed. The start logs each account's lost amount, which
- * covers only what {@code onTerms} and {@code end} would credit from an ample reserve.
+ * <p>If another scheme takes over, or if {@code read} throws, the ledger keeps the debts, and health reports them until
+ * the operator has paid them. That covers only what {@code onTerms} and {@code end} would credit from an ample reserve.
+ * A book that has a window and does not bear the risk must pay its debts itself before that window has passed.
  */
 public interface PayoutBook {
     /** Called for each credited share. Must not allocate in steady state. */
@@ -163,7 +164,7 @@ public interface PayoutBook {
      * Whether a scheme that {@linkplain #bearsRisk bears the risk} also gives miners a part of each block, as PPS+ does.
      * The engine deducts the fee from that part, as under any window. If the settings change but still {@linkplain
      * PayoutTerms#countsLike count shares alike}, the engine calls {@link #end} and then restores this book's state into
-     * the new one. Any other change discards the window. See {@link PerShareBook#withWindow}.
+     * the new one. After any other change, the window runs beside the new scheme until it has passed. See {@link PerShareBook#withWindow}.
      */
     default boolean isHybrid() {
         return false;

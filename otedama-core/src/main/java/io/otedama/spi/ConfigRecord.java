@@ -22,7 +22,7 @@ import java.nio.ByteBuffer;
  * <p>Format 1, written by older versions, discards shares that are not yet paid for. Format 2 keeps those shares. If
  * the scheme stays the same, they remain as they are; otherwise they are tracked alongside the new scheme until they
  * are paid. An empty scheme means that the pool keeps the whole reward from here on. Formats 3 and 4 add a
- * {@link Handover}, and require a {@link BootRecord} of format 13.
+ * {@link Handover}, and require a {@link BootRecord} of format 13. Format 5 adds another, and requires format 17.
  */
 @Internal
 public final class ConfigRecord extends RecordView {
@@ -34,6 +34,7 @@ public final class ConfigRecord extends RecordView {
     private static final byte FORMAT_KEEP_UNPAID = 2;
     private static final byte FORMAT_CONTINUE = 3;
     private static final byte FORMAT_END_AND_CONTINUE = 4;
+    private static final byte FORMAT_KEEP_WINDOW = 5;
 
     /** How the state of the current scheme passes to the new settings. If those have no scheme, it is kept for later. */
     @Internal
@@ -43,7 +44,9 @@ public final class ConfigRecord extends RecordView {
         /** The old book receives {@code onTerms}, and its state is restored into the new one. */
         CONTINUE,
         /** The old book receives {@code end}, and its state is restored into the new one. */
-        END_AND_CONTINUE
+        END_AND_CONTINUE,
+        /** The old book is a hybrid. It receives {@code end}, and its window runs beside the new scheme until it has passed. */
+        KEEP_WINDOW
     }
 
     public ConfigRecord() {}
@@ -103,6 +106,7 @@ public final class ConfigRecord extends RecordView {
             case STANDARD -> FORMAT_KEEP_UNPAID;
             case CONTINUE -> FORMAT_CONTINUE;
             case END_AND_CONTINUE -> FORMAT_END_AND_CONTINUE;
+            case KEEP_WINDOW -> FORMAT_KEEP_WINDOW;
         };
         buffer.put(offset + FORMAT_OFFSET, format);
         return this;
@@ -113,6 +117,7 @@ public final class ConfigRecord extends RecordView {
         return switch (format()) {
             case FORMAT_CONTINUE -> Handover.CONTINUE;
             case FORMAT_END_AND_CONTINUE -> Handover.END_AND_CONTINUE;
+            case FORMAT_KEEP_WINDOW -> Handover.KEEP_WINDOW;
             default -> Handover.STANDARD;
         };
     }

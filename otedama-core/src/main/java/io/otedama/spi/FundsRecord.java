@@ -75,7 +75,9 @@ public final class FundsRecord extends RecordView {
         /** The block of a recovered reward that is still unassigned has left the chain. It needs BOOT format 10. */
         REWARD_ORPHANED(14),
         /** The copy had run before it was marked, so the open restore's period begins earlier. It needs BOOT format 17. */
-        RESTORE_EXTENDED(15);
+        RESTORE_EXTENDED(15),
+        /** The next CONFIG record of this run leaves these debts of the payout scheme unpaid. It needs BOOT format 17. */
+        SCHEME_DEBTS(16);
 
         private final int code;
 
@@ -167,6 +169,11 @@ public final class FundsRecord extends RecordView {
     public static FundsRecord restoreExtended(long epochMillis, long sinceMillis) {
         return of(epochMillis, Kind.RESTORE_EXTENDED, Hash256.ZERO, 0, Map.of(), "", "")
                 .since(sinceMillis);
+    }
+
+    /** @param amounts base units by account name, for at most {@link #MAX_ACCOUNTS} accounts */
+    public static FundsRecord schemeDebts(long epochMillis, Map<String, Long> amounts) {
+        return of(epochMillis, Kind.SCHEME_DEBTS, Hash256.ZERO, 0, amounts, "", "");
     }
 
     public static FundsRecord restoreClosed(long epochMillis) {

@@ -1,12 +1,16 @@
 package io.otedama.accounting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.otedama.accounting.SchemeDebts.Debt;
+import io.otedama.accounting.SchemeDebts.Summary;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.contract.NetworkBits;
 import io.otedama.error.ConfigProblem;
+import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -18,12 +22,14 @@ import io.otedama.payout.ReserveAccount;
 import io.otedama.payout.SchemeContext;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ConfigRecord.Handover;
+import io.otedama.spi.CorrectionRecord;
 import io.otedama.testkit.SmppsScheme;
 import io.otedama.testkit.SmppsScheme.Book;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,8 +75,17 @@ class HandoverTest {
                 .map(ConfigProblem::problem)
                 .orElse("");
         assertThat(rig.accounting.state()).as("after the trial").isEqualTo(before);
+        announceDebts(terms);
         rig.changeTerms(text, rig.accounting.schemes().forecast(terms).handover());
         return warning;
+    }
+
+    private void announceDebts(PayoutTerms next) {
+        PayoutSchemeChange.debtRecords(rig.accounting, next, Network.BITCOIN, 1).forEach(rig::append);
+    }
+
+    private List<Debt> debts() {
+        return rig.accounting.schemes().debts().list();
     }
 
     /** Bob mines a tenth of a block and finds one. Returns the balances of Alice and Bob. */
@@ -92,6 +107,7 @@ class HandoverTest {
         start(Book::new);
 
         assertThat(change("smpps:" + parameters)).isEmpty();
+        assertThat(debts()).isEmpty();
         assertThat(findBlock()).containsExactly(OWED, later);
     }
 
@@ -249,6 +265,61 @@ class HandoverTest {
     }
 
     @Test
+    void ledgerKeepsWhatTheReserveDoesNotCoverUntilItsOwnCorrection() {
+        start(Book::new);
+        rig.correct(95_000, "chain", "pool:reserve");
+        change("pplns");
+        rig.correct(1, "pool:fee", "alice");
+        change("prop");
+        rig.start();
+
+        assertThat(debts()).map(Debt::account, Debt::amount).containsExactly(tuple("alice", OWED - 95_000));
+        try (Accounting restored = rig.restored(rig.accounting.state())) {
+            assertThat(restored.schemes().debts().summary()).contains(new Summary(1, OWED - 95_000, debts().get(0)));
+        }
+
+        rig.append(new CorrectionRecord()
+                .encode(LittleEndian.bytes(256), 1, OWED - 95_000, "pool:fee", "alice", "test")
+                .withReference(debts().get(0).reference()));
+        assertThat(rig.balance("alice", Bucket.PAYABLE)).isEqualTo(OWED + 1);
+        assertThat(rig.accounting.schemes().debts().summary()).isEmpty();
+    }
+
+    @Test
+    void startThatDiesBeforeItsChangeLeavesTheDebtsWithTheScheme() {
+        start(Book::new);
+        announceDebts(PayoutTerms.pplns());
+        try (Accounting restored = rig.restored(rig.accounting.state())) {
+            assertThat(restored.state()).isEqualTo(rig.accounting.state());
+        }
+        rig.start();
+        change("smpps:fee=2%");
+
+        assertThat(debts()).isEmpty();
+        assertThat(findBlock()).containsExactly(OWED, 98_000L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2000, 1", "2001, 2"})
+    void debtsThatExceedOneRecordAreWrittenInParts(int accounts, int records) {
+        start(Book::new);
+        IntStream.range(1, accounts).forEach(miner -> rig.share("miner" + miner, 1));
+
+        assertThat(PayoutSchemeChange.debtRecords(rig.accounting, PayoutTerms.prop(), Network.BITCOIN, 1))
+                .hasSize(records);
+        change("prop");
+        assertThat(debts()).hasSize(accounts);
+    }
+
+    @Test
+    void debtThatAReplacedBookMayStillPayIsNotKeptTwice() {
+        start(WithWindow::new);
+        change("pplns");
+
+        assertThat(debts()).isEmpty();
+    }
+
+    @Test
     void stateThatTheNewBookRejectsIsDiscardedWithAWarning() {
         start((context, price) -> new Book(context, price) {
             @Override
@@ -266,6 +337,7 @@ class HandoverTest {
         });
 
         assertThat(change("smpps:price=50%")).contains("is discarded", "miners lose 0.00495");
+        assertThat(debts()).map(Debt::amount).containsExactly(OWED);
         assertThat(findBlock()).containsExactly(0L, 50_000L);
     }
 

@@ -125,11 +125,112 @@ class HybridTest {
         assertThat(balances(Bucket.PAYABLE, "alice", "bob", "carol")).containsExactly(540_000L, 360_000L, 0L);
     }
 
-    @Test
-    void anotherSchemeDiscardsTheWindowAndSaysSo() {
+    /** Changes the settings as a start does. */
+    private void change(String terms) {
+        rig.changeTerms(
+                terms,
+                rig.accounting.schemes().forecast(PayoutTerms.parse(terms)).handover());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'prop:fee=10%', 936000, 0",
+        "'pplns:window=1,fee=10%', 396000, 0",
+        "'pps:reserve=9000000,fee=10%', 0, 360000",
+        "'fpps:reserve=9000000,fee=10%', 0, 396000",
+        "'hybrid:window=2,reserve=9000000,fee=10%', 18000, 360000"
+    })
+    void replacedWindowKeepsItsPartOfTheFees(String next, long ofBlock, long perShare) {
         start(TERMS);
-        assertThat(PayoutSchemeChange.describe(rig.accounting, PayoutTerms.of("prop"), Network.BITCOIN))
-                .hasValueSatisfying(text -> assertThat(text).contains("window of hybrid is discarded"));
+        assertThat(PayoutSchemeChange.warning(rig.accounting, PayoutTerms.parse(next), Network.BITCOIN))
+                .isEmpty();
+        change(next);
+        byte[] snapshot = rig.accounting.state();
+        findBlock();
+
+        assertThat(rig.balance("alice", Bucket.IMMATURE)).isCloseTo(54_000, within(1L));
+        assertThat(rig.balance("bob", Bucket.IMMATURE)).isCloseTo(ofBlock, within(1L));
+        assertThat(balances(Bucket.PAYABLE, "alice", "bob")).containsExactly(540_000L, perShare);
+        assertThat(rig.balance("pool:reserve", Bucket.PAYABLE))
+                .as("the replaced book pays for no later share")
+                .isEqualTo((perShare == 0 ? 0 : 9_000_000) - 540_000 - perShare);
+        try (Accounting restored = rig.restored(snapshot)) {
+            assertThat(restored.state()).isEqualTo(rig.accounting.state());
+        }
+    }
+
+    @Test
+    void replacedWindowEndsWithItsLastShare() {
+        start(TERMS);
+        change("prop");
+        rig.share("bob", 700);
+        findBlock();
+
+        assertThat(balances(Bucket.IMMATURE, "alice", "bob")).containsExactly(0L, SUBSIDY + FEES);
+        assertThat(rig.accounting.schemes().replacedCount()).isZero();
+    }
+
+    @Test
+    void replacedWindowReceivesOnlyFeesBesideAnOlderScheme() {
+        rig.changeTerms("pplns:window=1");
+        rig.job(1, BITS, SUBSIDY, FEES);
+        rig.share("carol", 200);
+        change(TERMS);
+        rig.share("alice", 400);
+        change("prop");
+        findBlock();
+
+        assertThat(rig.balance("alice", Bucket.IMMATURE)).isCloseTo(40_000, within(1L));
+        assertThat(rig.balance("carol", Bucket.IMMATURE)).isCloseTo(220_000, within(1L));
+    }
+
+    @Test
+    void orphanedRoundOfAnOlderSchemeCountsBesideAReplacedWindow() {
+        Hash256 orphan = AccountingRig.hash(2);
+        rig.changeTerms("prop");
+        rig.job(1, BITS, SUBSIDY, FEES);
+        rig.blockShare("carol", BigInteger.valueOf(250), orphan);
+        rig.block(Status.ORPHANED, orphan, "carol", SUBSIDY + FEES);
+        change(TERMS);
+        rig.share("alice", 350);
+        change("pps:reserve=9000000");
+        findBlock();
+
+        assertThat(rig.balance("alice", Bucket.IMMATURE)).isCloseTo(35_000, within(1L));
+        assertThat(rig.balance("carol", Bucket.IMMATURE)).isCloseTo(275_000, within(1L));
+    }
+
+    @Test
+    void replacedWindowDividesABlockWithoutAShareByItsOwnFees() {
+        start(TERMS);
+        change("prop");
+        rig.share("bob", 400);
+        rig.job(1, BITS, SUBSIDY, 2 * FEES);
+        rig.block(Status.FOUND, BLOCK, "bob", SUBSIDY + 2 * FEES);
+        rig.block(Status.IN_CHAIN, BLOCK, "bob", SUBSIDY + 2 * FEES);
+
+        assertThat(rig.balance("alice", Bucket.IMMATURE)).isCloseTo(120_000, within(1L));
+    }
+
+    @Test
+    void soloAndANinthReplacedSchemeStillStartAndWarnOfTheWindow() {
+        start(TERMS);
+        assertDiscards("solo");
+        for (int window = 2; window <= ActiveSchemes.MAX_REPLACED + 1; window++) {
+            change("hybrid:reserve=9000000,window=" + window);
+            rig.share("alice", 1);
+        }
+        assertDiscards("prop");
+    }
+
+    private void assertDiscards(String next) {
+        assertThat(PayoutSchemeChange.warning(rig.accounting, PayoutTerms.of(next), Network.BITCOIN))
+                .hasValueSatisfying(warning -> assertThat(warning.problem()).contains("window of hybrid is discarded"));
+    }
+
+    @Test
+    void recordOfAnEarlierReleaseStillDiscardsTheWindow() {
+        start(TERMS);
         rig.changeTerms("prop");
         findBlock();
 

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.otedama.accounting.RestoreState.Stage;
+import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
+import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -16,6 +18,7 @@ import io.otedama.payout.DecayingScore;
 import io.otedama.payout.PayoutBook;
 import io.otedama.payout.PayoutScheme;
 import io.otedama.payout.PayoutSchemes;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.payout.PerShareBook;
 import io.otedama.payout.SchemeContext;
 import io.otedama.payout.SchemeParameters;
@@ -308,6 +311,25 @@ class RestoredSchemesTest {
         block(3, Status.MATURE);
 
         assertPayable(Map.of("alice", 1_800_000, "bob", 600_000));
+    }
+
+    @Test
+    void aHeldCreditThatTheSheetPaysIsNoDebtAfterAChangeOfScheme() {
+        start("smpps");
+        mine("alice", 15);
+        restore();
+        mine("bob", 5);
+        approve(1, "alice");
+
+        PayoutSchemeChange.debtRecords(rig.accounting, PayoutTerms.prop(), Network.BITCOIN, 1)
+                .forEach(rig::append);
+        rig.changeTerms("prop");
+
+        assertThat(rig.accounting.schemes().debts().list())
+                .map(debt -> debt.amount() + rig.balance(debt.account(), Bucket.PAYABLE))
+                .satisfiesExactly(
+                        alice -> assertThat(alice).isBetween(1_799_999L, 1_800_000L),
+                        bob -> assertThat(bob).isBetween(599_999L, 600_000L));
     }
 
     /** Alice's share is one older than Bob's, and the lost work is 1.5 or 60 lifetimes: 1 / (1 + 1.05 e^1.5) is 0.175261. */

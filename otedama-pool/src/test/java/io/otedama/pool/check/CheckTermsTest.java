@@ -106,10 +106,43 @@ class CheckTermsTest {
                     .asString()
                     .contains(loss);
             assertThat(LoggedLines.of("otedama-pool", () -> start(node, "prop").close()))
-                    .contains(loss, ADDRESS + " loses 2475000000 base units")
+                    .contains(loss, ADDRESS + " is still owed 2475000000 base units")
                     .containsPattern("--amount 2475000000 [^`]*--reference scheme-change-")
                     .doesNotContain("no unpaid work");
         }
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    @SuppressWarnings("try")
+    void debtsOfAReplacedSchemeAreReportedUntilThePrintedCommandsHavePaidThem() throws Exception {
+        try (PayoutSchemes.Registration plugIn = PayoutSchemes.register(List.of(new SmppsScheme()));
+                RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            journalHalfABlockUnder("smpps");
+            start(node, "prop").close();
+
+            try (Otedama pool = start(node, "prop")) {
+                await().untilAsserted(() ->
+                        assertThat(pool.health().toString()).contains("SCHEME_DEBTS_UNPAID", "1 debt of 24.75"));
+                String health = pool.health().toString();
+                paste(health, "ledger deposit");
+                assertThat(paste(health, "ledger correct"))
+                        .anyMatch(line -> line.startsWith("correction: amount=2475000000"));
+                await().until(() -> !pool.health().toString().contains("SCHEME_DEBTS_UNPAID"));
+            }
+        }
+    }
+
+    private List<String> paste(String health, String command) {
+        int start = health.indexOf(command);
+        List<String> words = new ArrayList<>(
+                List.of(health.substring(start, health.indexOf('`', start)).split(" ")));
+        if (!words.contains("--data")) {
+            words.addAll(List.of("--data", data.toString()));
+        }
+        CommandRun run = CommandRun.of(words.toArray(new String[0]));
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        return run.out();
     }
 
     @Test

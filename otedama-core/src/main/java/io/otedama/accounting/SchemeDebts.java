@@ -1,0 +1,110 @@
+package io.otedama.accounting;
+
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The credits that a scheme such as SMPPS had deferred when a change of the settings ended it. They are not balances, because no
+ * coins back them: crediting them would overdraw the wallet, or drain the reserve of the next scheme. Each stays here until the
+ * operator makes a correction with its reference. Only {@link #summary} is thread-safe.
+ */
+public final class SchemeDebts {
+    /** @param amount in base units */
+    public record Debt(String reference, String account, long amount) {}
+
+    /** @param total in base units */
+    public record Summary(int count, long total, Debt oldest) {}
+
+    /** Amounts by account number. They count only with the CONFIG record, which a crash may keep from following. */
+    private final Map<Integer, Long> announced = new TreeMap<>();
+
+    private final Map<String, Debt> byReference = new LinkedHashMap<>();
+    private final AccountTable accounts;
+    private long total;
+    private volatile @Nullable Summary summary;
+
+    SchemeDebts(AccountTable accounts) {
+        this.accounts = accounts;
+    }
+
+    /** Returns the reference of the correction that makes up for an account's loss at a change. */
+    public static String reference(long sequence, int account) {
+        return "scheme-change-" + sequence + "-" + account;
+    }
+
+    void onBoot() {
+        announced.clear();
+    }
+
+    void onAnnounced(Map<String, Long> amounts) {
+        amounts.forEach((account, amount) -> announced.put(accounts.acquire(account), amount));
+    }
+
+    /** @param remaining maps an account's number and its announced amount to the part that is still owed */
+    void reduceAnnounced(BiFunction<Integer, Long, Long> remaining) {
+        announced.replaceAll(remaining);
+        announced.values().removeIf(amount -> amount == 0);
+    }
+
+    void onChange(long sequence) {
+        announced.forEach(
+                (account, amount) -> add(new Debt(reference(sequence, account), accounts.name(account), amount)));
+        announced.clear();
+    }
+
+    /** A smaller amount also settles the debt, because a reference can be used only once. */
+    void onCorrection(String reference) {
+        Debt settled = byReference.remove(reference);
+        if (settled != null) {
+            summarise(-settled.amount);
+        }
+    }
+
+    private void add(Debt debt) {
+        byReference.put(debt.reference, debt);
+        summarise(debt.amount);
+    }
+
+    private void summarise(long added) {
+        total = Math.addExact(total, added);
+        summary = byReference.isEmpty()
+                ? null
+                : new Summary(
+                        byReference.size(),
+                        total,
+                        byReference.values().iterator().next());
+    }
+
+    /** Returns the open debts, oldest first. */
+    public List<Debt> list() {
+        return List.copyOf(byReference.values());
+    }
+
+    /** Returns empty if no debt is open. */
+    public Optional<Summary> summary() {
+        return Optional.ofNullable(summary);
+    }
+
+    void write(StateWriter out) {
+        out.putAll(announced, (account, amount) -> out.putInt(account).putLong(amount));
+        out.putAll(
+                list(),
+                debt -> out.putText(debt.reference)
+                        .putInt(accounts.find(debt.account))
+                        .putLong(debt.amount));
+    }
+
+    void read(StateReader in) {
+        announced.putAll(in.getMap(in::getInt, in::getLong));
+        in.getList(() -> new Debt(in.getText(), accounts.name(in.getInt()), in.getLong()))
+                .forEach(this::add);
+    }
+}
