@@ -151,8 +151,9 @@ final class HashrateBaseline {
             testDrop();
         }
         if (!hasDropped && !loop.isLooping()) {
-            // Pauses at the limit of what shares can show count now as a loop, now as a lag.
-            slowSinceMillis = slightLag.shares > 0 ? slowSinceMillis : 0;
+            // Pauses at the limit of what shares can show count now as a loop, now as a lag. Either takes time to
+            // prove.
+            slowSinceMillis = slightLag.shares > 0 || loop.isSuspected() ? slowSinceMillis : 0;
         } else if (!isSlow()) {
             slowSinceMillis = nowMillis - (long) (hasDropped ? dropped.millis() : loop.lengthMs());
         }

@@ -76,6 +76,11 @@ final class RestartLoop {
         return isLooping;
     }
 
+    /** Returns whether the latest pauses take enough time for a loop, even if they are still too few to prove one. */
+    boolean isSuspected() {
+        return excessMs > 0;
+    }
+
     /** Returns the time since the first pause began. */
     double lengthMs() {
         return seriesMs + steadyMs;
