@@ -11,6 +11,7 @@ import io.otedama.testkit.Tags;
 import io.otedama.watch.fleet.SimulatedFleet.Miner;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -112,12 +113,20 @@ class WorkerTrackTest {
         assertStays(established(0x1p32 * sharesPerMinute / 60, 1), Duration.ofDays(7), State.MINING);
     }
 
+    /** About one such worker in 300 first leaves a gap as long as a reboot, and is then given time to warm up. */
     @Test
     void theLossOfTwoHashboardsShowsSoon() {
-        Miner miner = established(0x1p32 / 5, 1);
-        miner.speed = 1 / 3.0;
+        List<Miner> five =
+                Stream.generate(() -> fleet.add(0x1p32 / 5, 1)).limit(5).toList();
+        fleet.run(Duration.ofDays(1));
+        five.forEach(miner -> miner.speed = 1 / 3.0);
+
         fleet.run(Duration.ofMinutes(20));
-        assertThat(miner.state()).isIn(State.UNDERPERFORMING, State.STOPPED);
+        assertThat(five)
+                .filteredOn(miner -> miner.state() == State.UNDERPERFORMING)
+                .hasSizeGreaterThanOrEqualTo(3);
+        fleet.run(Duration.ofHours(1));
+        assertThat(five).extracting(Miner::state).containsOnly(State.UNDERPERFORMING);
     }
 
     @Test
