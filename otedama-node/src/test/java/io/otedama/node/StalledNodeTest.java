@@ -106,6 +106,7 @@ class StalledNodeTest {
         awaitWorkFrom(second);
 
         first.chain().mine(1);
+        passTheLimit();
 
         awaitWorkFrom(first);
     }
