@@ -114,8 +114,9 @@ class StatusCommandIT {
                     "--reason=test",
                     data("a"));
 
-            assertThat(String.join("\n", status("a").out()))
-                    .contains("Upstream    hub active", "Owed        2.5 BTC, of which 2 BTC is due");
+            // The upstream may still be connecting, or catching up with the new blocks.
+            await().untilAsserted(() -> assertThat(String.join("\n", status("a").out()))
+                    .contains("Upstream    hub active", "Owed        2.5 BTC, of which 2 BTC is due"));
             assertThat(json("a").at("/coins/0"))
                     .hasToString("{\"ticker\":\"BTC\",\"immature\":0,\"owed\":250000000,\"due\":200000000}");
         }
