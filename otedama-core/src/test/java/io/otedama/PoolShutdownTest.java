@@ -21,9 +21,11 @@ import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FakeSessionStore;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.QuickJvm;
 import io.otedama.testkit.Tags;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +36,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -103,6 +106,69 @@ class PoolShutdownTest {
         assertThat(errors).isEmpty();
         assertThat(seen).containsSubsequence("STARTING", "RUNNING", "DRAINING", "STOPPED");
         assertThat(seen).containsOnlyOnce("closed as STOPPED");
+    }
+
+    /** A listener that closes the pool when it is STARTING usually arrives at this point. */
+    @Test
+    void closingAbortsAStartThatIsStillCreatingItsComponents() {
+        node.unreachable = true;
+        CompletableFuture<Pool> built = new CompletableFuture<>();
+        Thread closer = new Thread(() -> built.join().close());
+        MetricsSink metrics = overriding(MetricsSink.class, new InMemoryMetrics(), "gauge", arguments -> {
+            if (closer.getState() == Thread.State.NEW) {
+                closer.start();
+                await().until(() -> closer.getState() == Thread.State.BLOCKED);
+            }
+            return (MetricsSink.Gauge) () -> {};
+        });
+        Pool pool = builder(node, frontEnd).metrics(metrics).build();
+        built.complete(pool);
+
+        assertThatThrownBy(pool::start).hasMessageContaining("closed while it was starting");
+    }
+
+    @Test
+    @Tag(Tags.PROCESS)
+    void shutdownHookDoesNotWaitForListenerThatExitsTheJvm(@TempDir Path directory) throws Exception {
+        Path output = directory.resolve("output");
+        Process process = new ProcessBuilder(QuickJvm.onTestClassPath(ExitingListener.class.getName()))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+
+        assertThat(output).content().contains("STOPPED with errors []");
+        assertThat(process.exitValue()).isEqualTo(ExitingListener.EXIT_CODE);
+    }
+
+    /** The main class of the child process. */
+    static final class ExitingListener {
+        static final int EXIT_CODE = 7;
+
+        private ExitingListener() {}
+
+        public static void main(String[] arguments) {
+            List<String> errors = new CopyOnWriteArrayList<>();
+            Pool pool = PlainPool.builder(new FakeNode(FakeNode.EASY_BITS), new FakeFrontEnd())
+                    .errorHandler((where, error, fatal) -> errors.add(where))
+                    .build();
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                pool.close();
+                System.out.println(pool.state() + " with errors " + errors);
+            }));
+            pool.on(PoolEvent.StateChanged.class, changed -> {
+                if (changed.state().equals("RUNNING")) {
+                    pool.close();
+                    System.exit(EXIT_CODE);
+                }
+            });
+            pool.start();
+            pool.termination().join();
+        }
     }
 
     @Test

@@ -52,6 +52,9 @@ public final class PoolLifecycle {
     /** An interrupted start ends as FAILED, but it was asked for, so the log must not call it that. */
     private volatile boolean isStartCancelled;
 
+    /** Kept for a start that has not yet created the assembly, through which it is aborted. */
+    private volatile boolean isCloseRequested;
+
     /** Set before the error handler runs, so that the pool ends as FAILED even if the handler closes it. */
     private volatile boolean hasFatalError;
 
@@ -95,6 +98,9 @@ public final class PoolLifecycle {
             EngineAssembly created =
                     new EngineAssembly(settings, events, ledgerEvents, changes, errors, externalChecks);
             assembly = created;
+            if (isCloseRequested) {
+                created.abortStart();
+            }
             status.ifPresent(created::export);
             running = created.start();
             ledgerEvents.release();
@@ -207,6 +213,7 @@ public final class PoolLifecycle {
     }
 
     private void closeAndWait() {
+        isCloseRequested = true;
         EngineAssembly components = assembly;
         if (components != null) {
             components.abortStart();

@@ -1,11 +1,13 @@
 package io.otedama.event;
 
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Log;
 import io.otedama.internal.NamedCallback;
 import io.otedama.internal.Plurals;
 import io.otedama.internal.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,8 @@ final class EventQueue {
 
     /** The capacity for worker events, and that for address changes. An outage or a bulk change causes thousands. */
     static final int MAX_WAITING_OF_ACCOUNTS = 65_536;
+
+    private static final Log LOG = Log.of(EventBus.class);
 
     /** How many times {@link #close} checks for progress within its timeout. */
     private static final int CLOSE_STEPS = 30;
@@ -152,12 +156,26 @@ final class EventQueue {
             }
             long before = deliveries.get();
             finished = Threads.shutdownAndWait(executor, stepMs);
+            if (!finished && isListenerExiting()) {
+                dropped.addAll(executor.shutdownNow());
+                LOG.info("A listener is exiting the JVM; events not delivered: {}", countByType(dropped));
+                return;
+            }
             idleSteps = deliveries.get() == before ? idleSteps + 1 : 0;
         }
         dropped.addAll(executor.shutdownNow());
         if (!finished || !dropped.isEmpty()) {
             reportUndelivered(dropped, !finished);
         }
+    }
+
+    /** Such a listener never returns, and waits for the shutdown hooks, which may be waiting for this pool. */
+    private boolean isListenerExiting() {
+        Thread thread = deliveryThread;
+        return thread != null
+                && Arrays.stream(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName())
+                                && frame.getMethodName().equals("exit"));
     }
 
     /**
@@ -172,9 +190,14 @@ final class EventQueue {
         }
     }
 
-    private void reportUndelivered(List<Runnable> dropped, boolean interrupted) {
+    private static Map<String, Integer> countByType(List<Runnable> tasks) {
         Map<String, Integer> counts = new TreeMap<>();
-        dropped.forEach(task -> counts.merge(((Delivery) task).event.getClass().getSimpleName(), 1, Integer::sum));
+        tasks.forEach(task -> counts.merge(((Delivery) task).event.getClass().getSimpleName(), 1, Integer::sum));
+        return counts;
+    }
+
+    private void reportUndelivered(List<Runnable> dropped, boolean interrupted) {
+        Map<String, Integer> counts = countByType(dropped);
         errors.onError(
                 "events: the pool closed before the listeners caught up"
                         + (interrupted ? "; interrupted a listener" : "")

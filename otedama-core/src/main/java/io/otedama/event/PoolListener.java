@@ -47,7 +47,8 @@ import java.util.function.Consumer;
  *
  * <p>{@code close()} returns once the pool has finished its shares and closed its journal and stores. The remaining
  * events are delivered after the listener returns, and only then does the pool terminate. So wait for its
- * termination on another thread.
+ * termination on another thread. A listener that calls {@code System.exit} forgoes those events, and a shutdown
+ * hook that closes the pool does not wait for it.
  */
 @FunctionalInterface
 public interface PoolListener {
