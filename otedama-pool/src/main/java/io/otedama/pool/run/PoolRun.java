@@ -51,6 +51,7 @@ public final class PoolRun implements AutoCloseable {
     private final @Nullable Notifier notifier;
     private final @Nullable RequestInbox inbox;
     private volatile @Nullable Throwable httpFailure;
+    private volatile boolean hasFailedBeforeStop;
     private boolean startAborted;
     private boolean lostLeadership;
     private boolean outdated;
@@ -87,7 +88,8 @@ public final class PoolRun implements AutoCloseable {
      */
     public boolean start() {
         ThreadBreak interrupter = new ThreadBreak();
-        var unused = stop.requested().thenRun(interrupter);
+        CompletableFuture<Void> stopRequest = stop.requested();
+        var unused = stopRequest.thenRun(() -> abortStart(interrupter));
         scheduleHttpOpen(interrupter);
         try {
             try (interrupter) {
@@ -106,7 +108,7 @@ public final class PoolRun implements AutoCloseable {
         } catch (ConfigurationException e) {
             throw translate(e);
         } catch (PoolException e) {
-            if (stop.isRequested()) {
+            if (stop.isRequested() && !hasFailedBeforeStop) {
                 startAborted = true;
                 return false;
             }
@@ -117,6 +119,17 @@ public final class PoolRun implements AutoCloseable {
             throw httpError == null
                     ? e
                     : httpError instanceof PoolException poolError ? poolError : new CompletionException(httpError);
+        } finally {
+            stopRequest.cancel(false); // The signal outlives this run, and would retain it.
+        }
+    }
+
+    /** A start that has failed only waits for its listeners, which may request the stop. Its error must still be reported. */
+    private void abortStart(ThreadBreak interrupter) {
+        if (pool().state() == PoolState.FAILED) {
+            hasFailedBeforeStop = true;
+        } else {
+            interrupter.run();
         }
     }
 

@@ -1,14 +1,17 @@
 package io.otedama.pool.embed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.PoolState;
 import io.otedama.Treasury;
 import io.otedama.account.Account;
+import io.otedama.error.NodeException;
 import io.otedama.event.PoolEvent;
 import io.otedama.internal.Threads;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -167,6 +170,30 @@ class CallerThreadsIT {
 
         assertClosesCompletely();
         assertThat(seen).endsWith("closed as STOPPED", "DRAINING", "STOPPED");
+    }
+
+    @Test
+    void aListenerThatClosesAFailedPoolDoesNotHideWhyItsStartFailed() {
+        pool.close();
+        FakeNode unreachable = new FakeNode(FakeNode.EASY_BITS);
+        unreachable.unreachable = true;
+        pool = Otedama.builder()
+                .node(unreachable)
+                .address(node.newWalletAddress())
+                .startTimeout(Duration.ofSeconds(1))
+                .listen("127.0.0.1:0")
+                .noDashboard()
+                .errorHandler((where, error, fatal) -> errors.add(where))
+                .build();
+        pool.pool().on(PoolEvent.StateChanged.class, changed -> {
+            if (changed.state().equals("FAILED")) {
+                pool.close();
+            }
+        });
+
+        assertThatThrownBy(pool::start).isInstanceOf(NodeException.class);
+        assertThat(pool.awaitTermination()).isEqualTo(PoolState.FAILED);
+        assertThat(errors).isEmpty();
     }
 
     @Test
