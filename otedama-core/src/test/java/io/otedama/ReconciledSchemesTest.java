@@ -225,8 +225,31 @@ class ReconciledSchemesTest {
                 .hasSize(isOwnBlock ? 1 : 0);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRewardThatWasBookedAsADepositIsNotDividedAgainUnasked(boolean isBalanceUnknown) {
+        recoverDepositedReward();
+        rig.wallet.isBalanceUnknown = isBalanceUnknown;
+
+        assertThat(rig.sheet().problems()).singleElement().asString().contains("booked it as a deposit");
+    }
+
     @Test
-    void aRewardThatWasBookedAsADepositIsNotDividedAgainUnasked() {
+    void theQuestionAboutADepositStaysUntilThePartsAddUp() {
+        recoverDepositedReward();
+        var allToPool = new Reconciliation.AccountEdit(FEE, 0, REWARD);
+
+        assertThat(rig.sheet(allToPool).problems())
+                .anySatisfy(problem -> assertThat(problem)
+                        .contains("set the other parts to 0", "ledger withdraw --amount " + REWARD, "outflow-0"));
+
+        rig.approve(rig.sheet(allToPool, new Reconciliation.AccountEdit(ALICE, 0, 0L)));
+        rig.treasury().withdraw(new Withdrawal(FEE, REWARD, "booked-twice", "outflow-0"));
+        assertThat(rig.payable(ALICE)).isEqualTo(9 * COIN);
+        assertThat(rig.surplus()).isZero();
+    }
+
+    private void recoverDepositedReward() {
         rig.hasWallet = false;
         rig.tip = hash(BOUNDARY);
         backUp("prop:fee=10%");
@@ -243,8 +266,6 @@ class ReconciledSchemesTest {
         rig.hasWallet = true;
         rig.start();
         rig.coin().accounting().fundsAudit().request().join();
-
-        assertThat(rig.sheet().problems()).singleElement().asString().contains("booked it as a deposit");
     }
 
     @ParameterizedTest

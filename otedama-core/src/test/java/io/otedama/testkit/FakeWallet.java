@@ -10,6 +10,7 @@ import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.PaymentTooLargeException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.internal.WalletBehindException;
 import io.otedama.spi.BroadcastResult;
 import io.otedama.spi.BroadcastResult.Outcome;
 import io.otedama.spi.PaymentOutput;
@@ -180,6 +181,9 @@ public final class FakeWallet implements Wallet {
     public volatile String foreignAddress = "";
     public volatile Map<String, Long> unspendable = Map.of();
     public volatile boolean listsRewards;
+
+    /** Whether {@link #funds} fails, as a Monero wallet's does while it has lost the inputs of a transfer. */
+    public volatile boolean isBalanceUnknown;
 
     /** Why part of its history is missing, or null if the history is complete. */
     public @Nullable String lag;
@@ -371,6 +375,9 @@ public final class FakeWallet implements Wallet {
 
     @Override
     public synchronized long funds() {
+        if (isBalanceUnknown) {
+            throw new WalletBehindException(WalletException.Reason.NOT_ASKED, "the wallet's balance is unknown");
+        }
         return spendable()
                 + mempool.stream()
                         .flatMap(txid -> ownOutputs(transactionsById.get(txid)).values().stream())

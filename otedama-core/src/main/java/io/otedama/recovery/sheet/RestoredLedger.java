@@ -72,6 +72,9 @@ final class RestoredLedger {
     /** The sum of the payable balances of the pool's own accounts, including later income. */
     final long poolBalance;
 
+    /** The total that is booked as withdrawn from those accounts. */
+    final long withdrawn;
+
     /** The transactions that are booked already. */
     final Set<Hash256> knownTransactions;
 
@@ -118,9 +121,8 @@ final class RestoredLedger {
         proposed = byName(gap.proposed(), accounting);
         edited = byName(gap.edited(), accounting);
 
-        poolBalance = IntStream.range(AccountTable.POOL, AccountTable.CHAIN)
-                .mapToLong(account -> accounting.ledger().balance(account, Bucket.PAYABLE))
-                .sum();
+        poolBalance = sumOfPool(accounting, Bucket.PAYABLE);
+        withdrawn = sumOfPool(accounting, Bucket.PAID);
         knownTransactions = new HashSet<>(accounting.payments().explained());
         knownTransactions.addAll(accounting.payments().paidByHand().keySet());
         immatureBlocks = accounting.blocks().list().stream()
@@ -132,6 +134,12 @@ final class RestoredLedger {
     String describeImmatureBlocks() {
         return Plurals.count(immatureBlocks, "block from before the restore has", "blocks from before the restore have")
                 + " yet to mature.";
+    }
+
+    private static long sumOfPool(Accounting accounting, Bucket bucket) {
+        return IntStream.range(AccountTable.POOL, AccountTable.CHAIN)
+                .mapToLong(account -> accounting.ledger().balance(account, bucket))
+                .sum();
     }
 
     private static Map<String, Long> byName(Map<Integer, Long> amounts, Accounting accounting) {

@@ -1,16 +1,19 @@
 package io.otedama.recovery.sheet;
 
 import static io.otedama.operation.Operation.ACCOUNT_RESUME;
+import static io.otedama.operation.Operation.LEDGER_WITHDRAW;
 
 import io.otedama.Reconciliation;
 import io.otedama.Reconciliation.Edits;
 import io.otedama.Reconciliation.Row;
 import io.otedama.Reconciliation.WalletBalance;
 import io.otedama.accounting.MinerScripts;
+import io.otedama.accounting.OpenBooking;
 import io.otedama.accounting.PayoutPause;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.accounting.SheetApproval;
 import io.otedama.internal.Plurals;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import java.util.Collections;
 import java.util.List;
@@ -95,7 +98,7 @@ final class Sheet {
 
     private void checkParts() {
         long income = period.income.total();
-        long parts = rows.sum(true, Row::part) + rows.sum(false, Row::part);
+        long parts = sumOfParts();
         if (parts != income) {
             long feePart = rows.rows.get(rows.rows.size() - 1).part();
             findings.problem("The parts add up to " + coin.format(parts) + ", but the lost income is "
@@ -137,16 +140,33 @@ final class Sheet {
 
     /** A reward that the pool could not see, as when it had no wallet, may be in the ledger as a deposit already. */
     private void checkIncomeIsNew() {
-        if (ledger.approvals > 0
-                && wallet != null
-                && !edits.parts.containsKey(PoolAccounts.FEE)
-                && period.income.rewards().stream().anyMatch(reward -> reward.amount() / 2 < -wallet.difference())) {
-            findings.problem(
-                    "The wallet lacks the coins of this income. If you have booked it as a deposit and credited its"
-                            + " miners, give all of it to " + PoolAccounts.FEE
-                            + ", and book that as a withdrawal afterwards. In any"
-                            + " case, fill the part of " + PoolAccounts.FEE + ".");
+        long income = period.income.total();
+        boolean isAnswered = edits.parts.containsKey(PoolAccounts.FEE) && sumOfParts() == income;
+        if (ledger.approvals == 0
+                || isAnswered
+                || period.income.rewards().stream().noneMatch(reward -> mayLack(reward.amount()))) {
+            return;
         }
+        // With the reference that health would print for this gap, only one of the two commands takes effect.
+        PrintedCommand withdrawal = LEDGER_WITHDRAW
+                .command()
+                .with("--amount", income)
+                .with("--reason", "booked-twice")
+                .with("--reference", OpenBooking.gapReference(ledger.withdrawn))
+                .coin(coin.chain());
+        findings.problem("The wallet " + (wallet == null ? "cannot be checked for" : "lacks")
+                + " the coins of this income. If you have booked it as a deposit and credited its miners, set the other"
+                + " parts to 0 and that of " + PoolAccounts.FEE + " to " + coin.format(income)
+                + ", and after the approval run " + withdrawal + ". In any case, fill the part of " + PoolAccounts.FEE
+                + ".");
+    }
+
+    private boolean mayLack(long reward) {
+        return wallet == null ? coin.payouts() != null && !findings.isWaiting() : reward / 2 < -wallet.difference();
+    }
+
+    private long sumOfParts() {
+        return rows.sum(true, Row::part) + rows.sum(false, Row::part);
     }
 
     private void addNotes() {
