@@ -348,7 +348,11 @@ class UnrecordedTransactionsTest {
         rig.wallet.abandoned.clear();
         rig.wallet.broadcast(sent.raw(), sent.txid());
         rig.wallet.mine(3);
-        assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
+        PayoutStatus status = rig.dueRound();
+        assertThat(status.state()).isEqualTo(State.HELD);
+        assertThat(status.reason())
+                .contains("was cancelled or abandoned", "payout book " + sent.txid())
+                .doesNotContain("payout ignore");
         assertThat(rig.received(1)).isEqualTo(50_000);
         // The journal now starts between the payment's intent and its status record.
         rig.journal.first = rig.journal.durableSequence() - 1;

@@ -146,6 +146,11 @@ public final class CancelledPaymentGuard {
         return states;
     }
 
+    /** Whether a transaction was given up, and is not {@linkplain #settle settled} yet. */
+    boolean isCancelled(Hash256 txid) {
+        return pending.containsKey(txid);
+    }
+
     /** Stops tracking a transaction that cannot confirm, or that has confirmed and is accounted for. */
     void settle(Hash256 txid) {
         pending.remove(txid);

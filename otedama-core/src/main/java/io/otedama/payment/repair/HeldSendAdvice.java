@@ -73,8 +73,7 @@ final class HeldSendAdvice {
 
     /** @param mayBeLostPayout whether an old copy is the likeliest cause, so that its remedy comes first */
     PaymentsHeldException forPayment(boolean mayBeLostPayout) {
-        String finding = ON_HOLD + "the wallet has sent " + count
-                + " to miners that the journal lacks in whole or in part, " + describeFirst();
+        String finding = describePayments();
         if (mayBeLostPayout && ledger.restore().procedure() == Procedure.SHEET) {
             return new PaymentsHeldException(
                     Obstacle.UNKNOWN_SENDS,
@@ -85,6 +84,19 @@ final class HeldSendAdvice {
                 + PAYOUT_BOOK.command("all").coin(network) + " to count them as payments, or " + ignore("not-a-payout")
                 + " if that one was not a payout of this pool" + adviseAccounts();
         return new PaymentsHeldException(Obstacle.UNKNOWN_SENDS, finding + withOldCopyAdvice(remedy, mayBeLostPayout));
+    }
+
+    PaymentsHeldException forCancelledPayment() {
+        return new PaymentsHeldException(
+                Obstacle.UNKNOWN_SENDS,
+                describePayments() + ". That one was cancelled or abandoned, and has returned. Run "
+                        + PAYOUT_BOOK.command(first.txid()).coin(network)
+                        + ". Do not ignore it, or its miners are paid twice");
+    }
+
+    private String describePayments() {
+        return ON_HOLD + "the wallet has sent " + count + " to miners that the journal lacks in whole or in part, "
+                + describeFirst();
     }
 
     /** @param mayBeLostPayout see {@link #forPayment} */

@@ -310,7 +310,11 @@ public final class SendsNotInJournal {
         if (ledger.restore().isGapOpen()) {
             return advice.forDeprecatedRestore();
         }
-        return isPartlyRecorded(first) || ledger.minerScripts().hasOwner(first.outputs())
+        boolean paysMiner = ledger.minerScripts().hasOwner(first.outputs());
+        if (paysMiner && cancelledPayments.isCancelled(first.txid()) && !mayBeLostPayout(first)) {
+            return advice.forCancelledPayment();
+        }
+        return isPartlyRecorded(first) || paysMiner
                 ? advice.forPayment(mayBeLostPayout(first))
                 : advice.forOutflow(recorder.measure(first), mayBeLostPayout(first));
     }
