@@ -52,6 +52,13 @@ class RewardScenariosIT extends FixedScenarios {
     }
 
     @Test
+    void debtsOfAReplacedPlugInArePaidByThePrintedCorrections() {
+        Result result = simulate(1, "scheme=pps,smpps=true,merged=true,miners=2", "12:change-scheme,13:kill");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("the operator runs ledger correct"));
+    }
+
+    @Test
     void decayingScoresArePaidAcrossChangesOfScheme() {
         Result result = simulate(
                 1,

@@ -1,16 +1,20 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.Correction;
 import io.otedama.Deposit;
 import io.otedama.health.HealthCode;
 import io.otedama.simulation.oracle.Terms;
 import io.otedama.simulation.oracle.Terms.Scheme;
+import io.otedama.simulation.world.Action;
 import io.otedama.simulation.world.Choices;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.World;
 import io.otedama.testkit.SmppsScheme;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
@@ -53,7 +57,7 @@ public final class PayoutSchemes implements Feature {
                 choices.pick("window", WINDOWS),
                 choices.pick("fee", FEES),
                 choices.pick("maxFees", MAX_FEES_PERCENT)));
-        if (!isSmpps && (!hasRegions || !canPayInCoinbase)) {
+        if (!hasRegions || !canPayInCoinbase) {
             world.addFault("change-scheme", this::changeScheme);
         }
         world.addFault("change-fee", fault -> {
@@ -71,7 +75,10 @@ public final class PayoutSchemes implements Feature {
         });
     }
 
-    /** Debts build up until a deposit covers them. From then on, miners must have earned exactly what {@code pps} pays. */
+    /**
+     * Debts build up until a deposit covers them, or the operator pays them after a change of scheme. From then on, miners
+     * must have earned exactly what {@code pps} pays.
+     */
     private void installSmpps() {
         world.onClose(io.otedama.payout.PayoutSchemes.register(List.of(SMPPS))::close);
         world.undividedDebts(world.coin()).addAnyAmountForEveryAddress();
@@ -79,10 +86,54 @@ public final class PayoutSchemes implements Feature {
         // The wallet needs the coins earlier than the ledger, because the scheme credits immature rewards.
         world.after(1, () -> world.fundWallet(world.coin(), amount));
         world.after(SMPPS_UNFUNDED_HOURS * World.STEPS_PER_HOUR, () -> {
-            world.poolCoin(world.coin()).treasury().deposit(new Deposit("pool:reserve", amount, "debts", "smpps"));
-            world.addOutsideFunds(world.coin(), -amount);
-            world.note("the operator funds the debts of smpps");
+            if (isSmpps) {
+                book(new Deposit("pool:reserve", amount, "debts", "smpps"));
+                world.note("the operator funds the debts of smpps");
+            }
         });
+        world.operator().on(HealthCode.SCHEME_DEBTS_UNPAID, issue -> payDebts());
+    }
+
+    private void book(Deposit deposit) {
+        world.poolCoin(world.coin()).treasury().deposit(deposit);
+        world.addOutsideFunds(world.coin(), -deposit.amount());
+    }
+
+    /** Books the coins that were meant for the reserve, and makes each correction twice, which must pay once. */
+    private void payDebts() {
+        printed("ledger deposit")
+                .ifPresent(deposit -> book(new Deposit(
+                        value(deposit, "--to"),
+                        Long.parseLong(value(deposit, "--amount")),
+                        value(deposit, "--reason"),
+                        value(deposit, "--reference"))));
+        Set<Action> pasted = new HashSet<>();
+        for (Optional<Action> next = printed("ledger correct");
+                next.isPresent() && pasted.add(next.get());
+                next = printed("ledger correct")) {
+            Action action = next.get();
+            world.note("the operator runs " + action);
+            Correction correction = new Correction(
+                            value(action, "--from"),
+                            value(action, "--to"),
+                            Long.parseLong(value(action, "--amount")),
+                            value(action, "--reason"))
+                    .withReference(value(action, "--reference"));
+            world.host().pool().corrections().orElseThrow().write(correction);
+            world.host().pool().corrections().orElseThrow().write(correction);
+        }
+    }
+
+    private Optional<Action> printed(String command) {
+        return world.host().health().components().stream()
+                .filter(component -> component.code().equals(HealthCode.SCHEME_DEBTS_UNPAID.name()))
+                .flatMap(component -> Action.in(component.remedy()).stream())
+                .filter(action -> action.is(command))
+                .findFirst();
+    }
+
+    private static String value(Action action, String option) {
+        return action.after(option).orElseThrow();
     }
 
     private Terms terms(Scheme scheme, int window, int fee, int maxFeesPercent) {
@@ -99,6 +150,10 @@ public final class PayoutSchemes implements Feature {
         int window = WINDOWS.get(fault.nextInt(WINDOWS.size()));
         int maxFeesPercent = MAX_FEES_PERCENT.get(fault.nextInt(MAX_FEES_PERCENT.size()));
         boolean isPlugIn = fault.nextInt(Scheme.values().length) == 0;
+        if (isSmpps) {
+            isSmpps = false;
+            world.excuses().allow(": SCHEME_DEBTS_UNPAID", World.STEPS_PER_HOUR);
+        }
         apply(terms(isPlugIn ? Scheme.DGM : scheme, window, before.feeBasisPoints(), maxFeesPercent));
         world.note("the scheme is now " + world.oracle().terms());
         world.restart();
