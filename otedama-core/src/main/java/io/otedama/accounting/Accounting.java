@@ -261,6 +261,7 @@ public final class Accounting implements AutoCloseable {
             case RESTORE_OPENED -> {
                 state.restores.onOpened(record);
                 state.reconciliations.onRestored();
+                state.schemes.debts().onLostPeriod();
             }
             case SCHEME_DEBTS -> {
                 state.schemes.debts().onAnnounced(record.amounts());
@@ -376,6 +377,9 @@ public final class Accounting implements AutoCloseable {
             state.regions.onSchemeChanged(config.epochMillis());
         }
         state.decisions.apply(config);
+        if (state.reconciliations.stage().isOpen()) {
+            state.schemes.debts().onLostPeriod();
+        }
     }
 
     private void applyShare(RecordView record) {

@@ -17,8 +17,11 @@ import org.jspecify.annotations.Nullable;
  * operator makes a correction with its reference. Only {@link #summary} is thread-safe.
  */
 public final class SchemeDebts {
-    /** @param amount in base units */
-    public record Debt(String reference, String account, long amount) {}
+    /**
+     * @param amount in base units
+     * @param mayBePaid whether the ledger lacks a period in which the scheme or the operator may have paid it
+     */
+    public record Debt(String reference, String account, long amount, boolean mayBePaid) {}
 
     /** @param total in base units */
     public record Summary(int count, long total, Debt oldest) {}
@@ -55,9 +58,15 @@ public final class SchemeDebts {
     }
 
     void onChange(long sequence) {
-        announced.forEach(
-                (account, amount) -> add(new Debt(reference(sequence, account), accounts.name(account), amount)));
+        announced.forEach((account, amount) ->
+                add(new Debt(reference(sequence, account), accounts.name(account), amount, false)));
         announced.clear();
+    }
+
+    /** A sheet books what the wallet has paid in a lost period, but only the operator knows whether that included a debt. */
+    void onLostPeriod() {
+        byReference.replaceAll((reference, debt) -> new Debt(reference, debt.account, debt.amount, true));
+        summarise(0);
     }
 
     /** A smaller amount also settles the debt, because a reference can be used only once. */
@@ -99,12 +108,13 @@ public final class SchemeDebts {
                 list(),
                 debt -> out.putText(debt.reference)
                         .putInt(accounts.find(debt.account))
-                        .putLong(debt.amount));
+                        .putLong(debt.amount)
+                        .putBoolean(debt.mayBePaid));
     }
 
     void read(StateReader in) {
         announced.putAll(in.getMap(in::getInt, in::getLong));
-        in.getList(() -> new Debt(in.getText(), accounts.name(in.getInt()), in.getLong()))
+        in.getList(() -> new Debt(in.getText(), accounts.name(in.getInt()), in.getLong(), in.getBoolean()))
                 .forEach(this::add);
     }
 }

@@ -225,7 +225,6 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             gate.write(record);
         }
         startupRecords.clear();
-        PayoutSchemeChange.logDebts(gate.ask(ledger -> ledger.schemes().debts().list()), coin, LOG);
         boot = gate.ask(Accounting::bootNumber);
         journalsLosses = gate.ask(Accounting::takesReversals);
         finishApprovedSheet(); // First, because a backup may have been taken in the middle of it.
@@ -244,12 +243,14 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     }
 
     /**
-     * Has the payout schemes updated after a restore. Call it before the first job, once this start has opened any restore.
+     * Has the payout schemes updated after a restore, and logs the debts of earlier ones. Call it before the first job, once this
+     * start has opened any restore.
      *
      * @param hasRegionalWork whether every regional server is booked up to a time
      */
     public void startSchemeUpdates(LongPredicate hasRegionalWork) {
         SchemeUpdates.recordHeldCredits(gate, clock);
+        PayoutSchemeChange.logDebts(gate.ask(ledger -> ledger.schemes().debts().list()), coin, LOG);
         if (fundsAudit != null) {
             fundsAudit.afterScan(unbooked -> schemeUpdates.onRewards(unbooked, tipHeight, hasRegionalWork));
         }

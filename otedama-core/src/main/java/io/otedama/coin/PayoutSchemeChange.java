@@ -126,10 +126,14 @@ public final class PayoutSchemeChange {
     private static String remedy(ChangeForecast forecast, Network chain) {
         boolean hasOnlyGains = forecast.work() == UnpaidWork.GOES_ON
                 && forecast.losses().values().stream().allMatch(loss -> loss < 0);
-        return hasOnlyGains // A miner's balance cannot be taken back.
-                ? "Keep the previous value until the scheme has paid its debts, or let the reserve bear the difference"
-                : "Keep the previous value, or pay the difference with " + correction("pool:reserve", chain)
-                        + funding(chain) + ". The start logs each account's amount, if that is known";
+        if (hasOnlyGains) { // A miner's balance cannot be taken back.
+            return "Keep the previous value until the scheme has paid its debts, or let the reserve bear the difference";
+        }
+        // Any other correction would lack the reference that settles a debt, which would then be asked for again.
+        return "Keep the previous value, or pay the difference "
+                + (forecast.losses().isEmpty()
+                        ? "with " + correction("pool:reserve", chain) + funding(chain)
+                        : "after the change, with the commands that the start logs");
     }
 
     private static PrintedCommand correction(String from, Network chain) {
@@ -214,15 +218,20 @@ public final class PayoutSchemeChange {
                 .toList();
     }
 
+    /** Like health, it prints no command with an amount that could pay an account twice. */
     static void logDebts(List<SchemeDebts.Debt> debts, MinedCoin coin, Log log) {
-        debts.forEach(debt -> coin.warn(
-                log,
-                "payout scheme change: " + debt.account() + " is still owed " + debt.amount()
-                        + " base units. Pay that with "
-                        + correction("pool:fee", coin.chain())
-                                .with("--to", debt.account())
-                                .with("--amount", debt.amount())
-                                .with("--reference", debt.reference())));
+        for (SchemeDebts.Debt debt : debts) {
+            PrintedCommand correction = correction("pool:fee", coin.chain())
+                    .with("--to", debt.account())
+                    .with("--reference", debt.reference());
+            String owed = debt.mayBePaid()
+                    ? " was owed " + debt.amount() + " base units, but may have been paid in the period that the"
+                            + " restored ledger lacks. Pay the rest, or 1 base unit if there is none, with "
+                            + correction
+                    : " is still owed " + debt.amount() + " base units. Pay that with "
+                            + correction.with("--amount", debt.amount());
+            coin.warn(log, "payout scheme change: " + debt.account() + owed);
+        }
     }
 
     /** Returns the health issue of open debts, or null if there are none. Thread-safe. */
@@ -232,30 +241,46 @@ public final class PayoutSchemeChange {
             return null;
         }
         SchemeDebts.Debt debt = open.oldest();
-        return ComponentHealth.degraded(
-                        "scheme debts",
-                        "an earlier payout scheme has left " + Plurals.count(open.count(), "debt") + " of "
-                                + coins(open.total(), chain) + " in total, which no block will pay")
-                .dueTo(
-                        HealthCode.SCHEME_DEBTS_UNPAID,
-                        "Pay the next debt with "
-                                + LEDGER_CORRECT
-                                        .command()
-                                        .with("--from", "pool:fee")
-                                        .with("--to", debt.account())
-                                        .with("--amount", debt.amount())
-                                        .with("--reason", "scheme-change")
-                                        .with("--reference", debt.reference())
-                                        .coin(chain)
-                                + ", or from pool:reserve. If neither has enough mature funds, send the total to"
-                                + " the wallet and book it with "
-                                + LEDGER_DEPOSIT
-                                        .command()
-                                        .with("--to", "pool:fee")
-                                        .with("--amount", open.total())
-                                        .with("--reason", "scheme-change")
-                                        .coin(chain)
-                                + " first. Each start logs the commands for all debts.");
+        ComponentHealth issue = ComponentHealth.degraded(
+                "scheme debts",
+                "an earlier payout scheme has left " + Plurals.count(open.count(), "debt") + " of "
+                        + coins(open.total(), chain) + " in total, which no block will pay");
+        if (debt.mayBePaid()) {
+            return issue.dueTo(
+                    HealthCode.SCHEME_DEBTS_UNPAID,
+                    "The ledger is an old copy, so the next debt may have been paid since. If you paid it, enter that"
+                            + " as the account's correction on the reconciliation sheet. After the approval, pay the"
+                            + " rest, or 1 base unit if there is none, with "
+                            + LEDGER_CORRECT
+                                    .command()
+                                    .with("--from", "pool:fee")
+                                    .with("--to", debt.account())
+                                    .with("--reason", "scheme-change")
+                                    .with("--reference", debt.reference())
+                                    .coin(chain)
+                            + ". Each start logs the amounts of all debts.");
+        }
+        return issue.dueTo(
+                HealthCode.SCHEME_DEBTS_UNPAID,
+                "Pay the next debt with "
+                        + LEDGER_CORRECT
+                                .command()
+                                .with("--from", "pool:fee")
+                                .with("--to", debt.account())
+                                .with("--amount", debt.amount())
+                                .with("--reason", "scheme-change")
+                                .with("--reference", debt.reference())
+                                .coin(chain)
+                        + ", or from pool:reserve. If neither has enough mature funds, send the total to"
+                        + " the wallet and book it with "
+                        + LEDGER_DEPOSIT
+                                .command()
+                                .with("--to", "pool:fee")
+                                .with("--amount", open.total())
+                                .with("--reason", "scheme-change")
+                                .with("--reference", debt.reference() + "-deposit")
+                                .coin(chain)
+                        + " first. Each start logs the commands for all debts.");
     }
 
     private static String effectOnAccount(

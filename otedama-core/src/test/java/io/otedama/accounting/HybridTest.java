@@ -16,13 +16,19 @@ import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.PeriodReport;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a scheme that pays the subsidy per share and the transaction fees by a window, through the ledger. */
 class HybridTest {
@@ -210,6 +216,79 @@ class HybridTest {
         rig.block(Status.IN_CHAIN, BLOCK, "bob", SUBSIDY + 2 * FEES);
 
         assertThat(rig.balance("alice", Bucket.IMMATURE)).isCloseTo(120_000, within(1L));
+    }
+
+    /** Every miner has one share, so its balances show what that share has earned. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    void anySeriesOfChangesDividesEachBlockAndPricesEachShareOnce(long seed) {
+        List<String> schemes = List.of(
+                "hybrid:window=1,reserve=900000000",
+                "hybrid:window=2,reserve=900000000",
+                "hybrid:window=3,underfull=scale,reserve=900000000",
+                "pps:reserve=900000000",
+                "pplns:window=1",
+                "prop",
+                "tides:window=1,direct=no",
+                "solo:direct=no",
+                "");
+        SplittableRandom random = new SplittableRandom(seed);
+        Map<String, Long> earnings = new TreeMap<>();
+        Set<String> ofHybrids = new TreeSet<>();
+        List<byte[]> snapshots = new ArrayList<>();
+        String terms = schemes.get(0);
+        rig.changeTerms(terms);
+        rig.job(0, BITS, SUBSIDY, FEES);
+        for (int step = 1; step <= 60; step++) {
+            String miner = "miner" + step;
+            long work = 100L * random.nextInt(1, 5);
+            earnings.put(miner, terms.contains("reserve=") ? work * SUBSIDY / 1_000 : 0);
+            if (terms.startsWith("hybrid")) {
+                ofHybrids.add(miner);
+            }
+            if (random.nextInt(3) == 0) {
+                Hash256 block = AccountingRig.hash(step);
+                rig.blockShare(miner, BigInteger.valueOf(work), block);
+                rig.block(Status.IN_CHAIN, block, miner, SUBSIDY + FEES);
+                assertThat(rig.balance("chain", Bucket.IMMATURE)).isEqualTo(-SUBSIDY - FEES);
+                assertThat(ofHybrids)
+                        .as("shares that have had their price, in block %d", step)
+                        .allMatch(name -> rig.balance(name, Bucket.IMMATURE) <= FEES + 1);
+                assertThat(rig.balance("pool:reserve", Bucket.IMMATURE)).isNotNegative();
+                boolean matures = random.nextInt(4) > 0;
+                if (matures) {
+                    earnings.replaceAll((name, sum) -> sum + rig.balance(name, Bucket.IMMATURE));
+                }
+                rig.block(matures ? Status.MATURE : Status.ORPHANED, block, miner, SUBSIDY + FEES);
+            } else {
+                rig.share(miner, work);
+            }
+            rig.job(step, BITS, SUBSIDY, FEES);
+            if (random.nextInt(3) == 0) {
+                terms = schemes.get(random.nextInt(schemes.size()));
+                PayoutTerms next = terms.isEmpty() ? null : PayoutTerms.parse(terms);
+                rig.changeTerms(terms, rig.accounting.schemes().forecast(next).handover());
+                snapshots.add(rig.accounting.state());
+            }
+        }
+
+        earnings.forEach((miner, earned) ->
+                assertThat(rig.balance(miner, Bucket.PAYABLE)).as(miner).isCloseTo(earned, within(1L)));
+        for (byte[] snapshot : snapshots) {
+            try (Accounting restored = rig.restored(snapshot)) {
+                assertThat(restored.state()).isEqualTo(rig.accounting.state());
+            }
+        }
+    }
+
+    @Test
+    void replacedWindowIsPaidFromTheReserveOfAHybridThatScalesItsOwn() {
+        start(TERMS);
+        change("hybrid:window=2,underfull=scale,reserve=9000000,fee=10%");
+        findBlock();
+
+        assertThat(rig.balance("bob", Bucket.IMMATURE)).isCloseTo(90_000, within(1L));
+        assertThat(rig.balance("pool:reserve", Bucket.IMMATURE)).isCloseTo(SUBSIDY - 60_000, within(2L));
     }
 
     @Test

@@ -321,15 +321,31 @@ class RestoredSchemesTest {
         mine("bob", 5);
         approve(1, "alice");
 
-        PayoutSchemeChange.debtRecords(rig.accounting, PayoutTerms.prop(), Network.BITCOIN, 1)
-                .forEach(rig::append);
-        rig.changeTerms("prop");
+        changeToProp();
 
         assertThat(rig.accounting.schemes().debts().list())
+                .noneMatch(SchemeDebts.Debt::mayBePaid)
                 .map(debt -> debt.amount() + rig.balance(debt.account(), Bucket.PAYABLE))
                 .satisfiesExactly(
                         alice -> assertThat(alice).isBetween(1_799_999L, 1_800_000L),
                         bob -> assertThat(bob).isBetween(599_999L, 600_000L));
+    }
+
+    @Test
+    void aSheetMayPayTheDebtOfASchemeThatIsReplacedBeforeItsApproval() {
+        start("smpps");
+        mine("alice", 15);
+        restore();
+        changeToProp();
+        approve(1, "alice");
+
+        assertThat(rig.accounting.schemes().debts().list()).singleElement().matches(SchemeDebts.Debt::mayBePaid);
+    }
+
+    private void changeToProp() {
+        PayoutSchemeChange.debtRecords(rig.accounting, PayoutTerms.prop(), Network.BITCOIN, 1)
+                .forEach(rig::append);
+        rig.changeTerms("prop");
     }
 
     /** Alice's share is one older than Bob's, and the lost work is 1.5 or 60 lifetimes: 1 / (1 + 1.05 e^1.5) is 0.175261. */

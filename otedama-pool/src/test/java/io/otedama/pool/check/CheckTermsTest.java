@@ -96,7 +96,10 @@ class CheckTermsTest {
             start(node, "smpps:fee=2%").close();
 
             String loss = "miners lose 24.75";
-            assertThat(run(node, "--payout", "prop").err()).contains(loss, "Keep the previous value");
+            assertThat(run(node, "--payout", "prop").err())
+                    .contains(loss, "Keep the previous value")
+                    .as("a correction without the debt's reference would be asked for again")
+                    .doesNotContain("ledger correct");
             Path file = Files.writeString(
                     directory.resolve("pool.yaml"),
                     "{nodes: ['%s'], address: %s, data: '%s', listen: '127.0.0.1:0', http: 'off', payout: prop}"
@@ -126,9 +129,36 @@ class CheckTermsTest {
                         assertThat(pool.health().toString()).contains("SCHEME_DEBTS_UNPAID", "1 debt of 24.75"));
                 String health = pool.health().toString();
                 paste(health, "ledger deposit");
+                paste(health, "ledger deposit");
                 assertThat(paste(health, "ledger correct"))
                         .anyMatch(line -> line.startsWith("correction: amount=2475000000"));
                 await().until(() -> !pool.health().toString().contains("SCHEME_DEBTS_UNPAID"));
+            }
+            assertThat(CommandRun.of("journal", "tail", "--from=1", "--data=" + data)
+                            .out())
+                    .filteredOn(line -> line.contains("DEPOSIT"))
+                    .hasSize(1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag(Tags.SLOW)
+    @SuppressWarnings("try")
+    void oldCopyPrintsNoAmountForADebtThatMayHaveBeenPaid(boolean hasTheChange) throws Exception {
+        try (PayoutSchemes.Registration plugIn = PayoutSchemes.register(List.of(new SmppsScheme()));
+                RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            journalHalfABlockUnder("smpps");
+            start(node, hasTheChange ? "prop" : "smpps").close();
+            Files.createFile(data.resolve("journal/RESTORED"));
+
+            assertThat(LoggedLines.of("otedama-pool", () -> start(node, "prop").close()))
+                    .contains("--reference scheme-change-")
+                    .doesNotContain("--amount 2475000000");
+            try (Otedama pool = start(node, "prop")) {
+                await().untilAsserted(() -> assertThat(pool.health().toString())
+                        .contains("SCHEME_DEBTS_UNPAID", "--reference scheme-change-")
+                        .doesNotContain("--amount 2475000000"));
             }
         }
     }
