@@ -2,6 +2,7 @@ package io.otedama.s3;
 
 import com.github.davidmoten.aws.lw.client.HttpClient;
 import com.github.davidmoten.aws.lw.client.ResponseInputStream;
+import io.otedama.internal.RenewedClient;
 import io.otedama.internal.Threads;
 import io.otedama.spi.BackupTarget;
 import java.io.ByteArrayInputStream;
@@ -65,7 +66,7 @@ final class HttpTransport implements HttpClient, AutoCloseable {
     /** Only a name lookup keeps an aborted request's thread for longer. It ends when the resolver returns. */
     private static final long THREAD_EXIT_MS = 2_000;
 
-    private final CloseableHttpClient http;
+    private final RenewedClient<CloseableHttpClient> http;
     private final Set<Exchange> inFlight = new HashSet<>();
     private boolean closed;
 
@@ -74,8 +75,12 @@ final class HttpTransport implements HttpClient, AutoCloseable {
         private static final long serialVersionUID = 1L;
     }
 
-    @SuppressWarnings("deprecation") // see tls()
     HttpTransport(S3Limits limits) {
+        this.http = new RenewedClient<>(() -> newClient(limits), client -> client.close(CloseMode.IMMEDIATE));
+    }
+
+    @SuppressWarnings("deprecation") // see tls()
+    private static CloseableHttpClient newClient(S3Limits limits) {
         ConnectionConfig connection = ConnectionConfig.custom()
                 .setConnectTimeout(Timeout.of(limits.silence()))
                 .setSocketTimeout(Timeout.of(limits.silence()))
@@ -86,7 +91,7 @@ final class HttpTransport implements HttpClient, AutoCloseable {
                 .setMaxHeaderCount(100)
                 .setMaxLineLength(8 << 10)
                 .build();
-        this.http = HttpClients.custom()
+        return HttpClients.custom()
                 .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
                         .setConnectionFactory(socket -> new UnloggedConnection(headerLimits, socket))
                         .setDefaultConnectionConfig(connection)
@@ -199,7 +204,7 @@ final class HttpTransport implements HttpClient, AutoCloseable {
             aborted = List.copyOf(inFlight);
         }
         aborted.forEach(Exchange::abort);
-        http.close(CloseMode.IMMEDIATE);
+        http.close();
         Threads.joinAll(aborted.stream().map(exchange -> exchange.thread).toList(), THREAD_EXIT_MS);
     }
 
@@ -209,9 +214,10 @@ final class HttpTransport implements HttpClient, AutoCloseable {
         private final FutureTask<ResponseInputStream> result;
         private final Thread thread;
 
-        Exchange(CloseableHttpClient http, HttpUriRequestBase request) {
+        Exchange(RenewedClient<CloseableHttpClient> http, HttpUriRequestBase request) {
             this.request = request;
-            this.result = new FutureTask<>(() -> http.execute(request, response -> read(request, response)));
+            this.result = new FutureTask<>(() ->
+                    http.call(client -> client.execute(request, response -> read(request, response))));
             this.thread = Threads.of(THREAD_NAME, result);
         }
 

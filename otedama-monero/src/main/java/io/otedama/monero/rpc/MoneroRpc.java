@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
+import io.otedama.internal.RenewedClient;
 import io.otedama.internal.ResponseBudget;
 import io.otedama.internal.UrlAuthority;
 import java.io.IOException;
@@ -59,7 +60,7 @@ public final class MoneroRpc implements AutoCloseable {
     private final ResponseLimits limits;
     private final String name;
     private final URI base;
-    private final CloseableHttpClient http;
+    private final RenewedClient<CloseableHttpClient> http;
 
     /**
      * @param setting the key that an error about the URL names
@@ -87,7 +88,12 @@ public final class MoneroRpc implements AutoCloseable {
         this.limits = limits;
         this.name = authority.toString();
         this.base = URI.create(url.getScheme() + "://" + name + "/");
-        this.http = HttpClients.custom()
+        this.http =
+                new RenewedClient<>(() -> newClient(authority, timeout), client -> client.close(CloseMode.IMMEDIATE));
+    }
+
+    private static CloseableHttpClient newClient(UrlAuthority authority, Duration timeout) {
+        return HttpClients.custom()
                 .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
                         .setConnectionFactory(UnloggedConnection::new)
                         .setDefaultConnectionConfig(ConnectionConfig.custom()
@@ -160,14 +166,14 @@ public final class MoneroRpc implements AutoCloseable {
         try {
             HttpPost request = new HttpPost(base.resolve(path));
             request.setEntity(new ByteArrayEntity(JSON.writeValueAsBytes(body), ContentType.APPLICATION_JSON));
-            return http.execute(request, response -> {
+            return http.call(client -> client.execute(request, response -> {
                 try {
                     return read(method, response);
                 } catch (IOException | RuntimeException e) {
                     request.cancel(); // Otherwise the rest of the response would be read, which may never end.
                     throw e;
                 }
-            });
+            }));
         } catch (StreamConstraintsException e) {
             throw new NodeException(
                     name + " sent a response to " + method + " that is too large",
@@ -207,6 +213,6 @@ public final class MoneroRpc implements AutoCloseable {
     /** Closes all connections, which also aborts calls in progress. */
     @Override
     public void close() {
-        http.close(CloseMode.IMMEDIATE);
+        http.close();
     }
 }

@@ -7,11 +7,12 @@ import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP connection pool for one daemon, with automatic retries, redirects and cookies disabled. Thread-safe. */
+/** The HTTP connection pool for one daemon. Its minimal client has no retries, redirects, cookies or compression. Thread-safe. */
 final class HttpConnections {
     /** Nodes close a connection after 30 s of inactivity, so the client closes it first. */
     private static final TimeValue KEEP_ALIVE = TimeValue.ofSeconds(20);
@@ -50,19 +51,16 @@ final class HttpConnections {
                 .setMaxConnTotal(JsonRpcClient.MAX_CONNECTIONS)
                 .setMaxConnPerRoute(JsonRpcClient.MAX_CONNECTIONS)
                 .build();
-        this.client = HttpClients.custom()
-                .setConnectionManager(connectionManager)
-                .disableAutomaticRetries()
-                .disableConnectionState() // Otherwise a connection with a client certificate is never reused.
-                .disableRedirectHandling()
-                .disableCookieManagement()
-                .setDefaultCookieSpecRegistry(name -> null) // Otherwise the client loads the public suffix list.
-                .disableContentCompression()
-                .build();
+        this.client = HttpClients.createMinimal(connectionManager);
     }
 
     CloseableHttpClient client() {
         return client;
+    }
+
+    /** Closes all connections without waiting. */
+    void close() {
+        client.close(CloseMode.IMMEDIATE);
     }
 
     /** Closes idle connections, so that the next call opens a new one. */

@@ -3,6 +3,7 @@ package io.otedama.node.rpc;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.annotation.Internal;
 import io.otedama.error.NodeException;
+import io.otedama.internal.RenewedClient;
 import io.otedama.node.rpc.CallGate.Kind;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -20,7 +21,6 @@ import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.NoHttpResponseException;
-import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
 
 /**
@@ -39,8 +39,8 @@ public final class JsonRpcClient implements AutoCloseable {
     private final CallSlots slots;
     private final RetryBudget retries = new RetryBudget();
     private final HttpHost host;
-    private final HttpConnections connections;
-    private final HttpConnections warmConnections;
+    private final RenewedClient<HttpConnections> connections;
+    private final RenewedClient<HttpConnections> warmConnections;
     private final Set<HttpPost> inFlight = ConcurrentHashMap.newKeySet();
     private final AtomicLong nextId = new AtomicLong(1);
     private volatile boolean closed;
@@ -66,8 +66,13 @@ public final class JsonRpcClient implements AutoCloseable {
         this.lowPriority = lowPriority;
         this.slots = CallSlots.of(endpoint.name());
         this.host = new HttpHost(endpoint.scheme(), endpoint.host(), endpoint.port());
-        this.connections = new HttpConnections(limits, false, endpoint.signerTls());
-        this.warmConnections = new HttpConnections(limits, true, endpoint.signerTls());
+        this.connections = connections(false);
+        this.warmConnections = connections(true);
+    }
+
+    private RenewedClient<HttpConnections> connections(boolean warm) {
+        return new RenewedClient<>(
+                () -> new HttpConnections(limits, warm, endpoint.signerTls()), HttpConnections::close);
     }
 
     /**
@@ -200,7 +205,8 @@ public final class JsonRpcClient implements AutoCloseable {
         return inBackground ? send(call, Kind.PATIENT, true) : send(call);
     }
 
-    private JsonNode callJson(HttpConnections connections, Kind kind, Duration timeout, String method, List<?> params) {
+    private JsonNode callJson(
+            RenewedClient<HttpConnections> connections, Kind kind, Duration timeout, String method, List<?> params) {
         return send(new Call(connections, kind, timeout, method, id -> RpcMessage.request(id, method, params), true));
     }
 
@@ -212,7 +218,7 @@ public final class JsonRpcClient implements AutoCloseable {
      * @param isRepeatable whether it may be sent again if the connection closes without a response
      */
     private record Call(
-            HttpConnections connections,
+            RenewedClient<HttpConnections> connections,
             Kind kind,
             Duration timeout,
             String method,
@@ -220,7 +226,7 @@ public final class JsonRpcClient implements AutoCloseable {
             boolean isRepeatable,
             TransactionMapper mapper) {
         Call(
-                HttpConnections connections,
+                RenewedClient<HttpConnections> connections,
                 Kind kind,
                 Duration timeout,
                 String method,
@@ -286,7 +292,7 @@ public final class JsonRpcClient implements AutoCloseable {
         try {
             return exchange(call, authorization, body);
         } catch (NoHttpResponseException e) {
-            call.connections.closeIdle(); // The other connections have been idle even longer.
+            call.connections.current().closeIdle(); // The other connections have been idle even longer.
             if (!call.isRepeatable || (call.kind != Kind.URGENT && !retries.tryRetry())) {
                 throw e;
             }
@@ -309,12 +315,11 @@ public final class JsonRpcClient implements AutoCloseable {
             if (closed) {
                 throw new BrokenOffException("the connection to " + name() + " is closed");
             }
-            return call.connections
-                    .client()
+            return call.connections.call(pool -> pool.client()
                     .execute(
                             host,
                             post,
-                            r -> RpcResponse.read(r, call.method, limits.maxResponseBytes(), deadlineNs, call.mapper));
+                            r -> RpcResponse.read(r, call.method, limits.maxResponseBytes(), deadlineNs, call.mapper)));
         } catch (SocketException e) {
             boolean staleConnection =
                     call.connections == warmConnections && !post.isCancelled() && !(e instanceof ConnectException);
@@ -342,8 +347,8 @@ public final class JsonRpcClient implements AutoCloseable {
     public void close() {
         closed = true;
         cancelAll();
-        connections.client().close(CloseMode.IMMEDIATE);
-        warmConnections.client().close(CloseMode.IMMEDIATE);
+        connections.close();
+        warmConnections.close();
     }
 
     @Override

@@ -268,6 +268,20 @@ class JsonRpcClientTest {
     }
 
     @Test
+    void fullHeapDuringACallDoesNotEndLaterCalls() {
+        node.fault("submitblock", request -> FakeNode.reply(request, 200, "taken", null));
+        Runnable failing = () -> {
+            throw new OutOfMemoryError("simulated");
+        };
+        assertThatThrownBy(() -> client.callUrgently(Duration.ofMinutes(5), "submitblock", new byte[80], failing))
+                .isInstanceOf(OutOfMemoryError.class);
+
+        assertThat(client.callUrgently(Duration.ofMinutes(5), "submitblock", new byte[80])
+                        .asText())
+                .isEqualTo("taken");
+    }
+
+    @Test
     void closeAbortsCallInProgress() throws Exception {
         node.fault("*", node.hang());
         CompletableFuture<Object> call =
