@@ -425,11 +425,11 @@ final class PoolAccounting {
             LongSupplier limit = settings.journal.dropsOldRecords() && queryStore.outlivesDataDirectory()
                     ? settings.journal.backup()::backedUpSequence
                     : () -> Long.MAX_VALUE;
-            coins.get(0).startProjection(queryStore, limit, health);
+            coins.get(0).startProjection(queryStore, limit, pipeline, health);
             for (RunningCoin coin : mergedCoins()) {
                 queryStore
                         .ofCoin(coin.accounting().coin().chain().name())
-                        .ifPresent(coinStore -> coin.startProjection(coinStore, limit, health));
+                        .ifPresent(coinStore -> coin.startProjection(coinStore, limit, pipeline, health));
             }
             projectionsStarted = true;
         }

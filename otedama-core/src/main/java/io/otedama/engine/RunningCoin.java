@@ -28,6 +28,7 @@ import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.payout.WindowLength;
+import io.otedama.pipeline.SharePipeline;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
@@ -228,10 +229,11 @@ public final class RunningCoin {
      *
      * @param limit supplies the last record that the store may have
      */
-    void startProjection(QueryStore store, LongSupplier limit, PoolHealthCheck health) {
+    void startProjection(QueryStore store, LongSupplier limit, SharePipeline pipeline, PoolHealthCheck health) {
         StoreFollower follower = new StoreFollower(accounting.gate().journal(), store, limit);
         projection = new Projection(store, follower);
         health.add(() -> accounting.coin().labelled(follower.health()));
+        pipeline.addRecordListener(follower.sleepUntilNotified());
         follower.start(new BackgroundPause());
     }
 

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #retainFrom} on, and closes neither journal nor store. Thread-safe.
  *
  * <p>A change to the ledger is written as soon as it is read. Shares only change totals, which wait for their turn in
- * the {@link WriteSchedule}.
+ * the {@link WriteSchedule}. In a running pool it {@linkplain #sleepUntilNotified sleeps} in between.
  */
 public final class StoreFollower implements AutoCloseable {
     /** A transaction ends at this number of records and rows, not counting shares that add to the same total. */
@@ -74,6 +74,7 @@ public final class StoreFollower implements AutoCloseable {
     private long savedSequence;
     private long savedNanos = System.nanoTime();
     private @Nullable StoreBatch pending;
+    private boolean isNotified;
     private boolean reachedEnd;
     private boolean logged;
     private long loggedNanos;
@@ -89,6 +90,16 @@ public final class StoreFollower implements AutoCloseable {
         this.store = store;
         store.belongTo(journal);
         this.thread = LedgerThreads.named("otedama-store").newThread(this::follow);
+    }
+
+    /**
+     * Makes the follower sleep until share totals are due, instead of polling the journal. Call before {@link #start}.
+     *
+     * @return must receive the sequence of every durable record that is not a share
+     */
+    public LongConsumer sleepUntilNotified() {
+        isNotified = true;
+        return storeProgress::onRecord;
     }
 
     /** Starts following the journal and returns immediately. */
@@ -173,17 +184,19 @@ public final class StoreFollower implements AutoCloseable {
     private void follow() {
         WriteSchedule schedule = new WriteSchedule(System.nanoTime());
         long waitMillis = schedule.pollMillis(System.nanoTime());
+        long idleMillis;
         boolean isInSync = false;
         try {
             do {
                 // A store that is starting or has failed is reported as healthy only once it has everything.
                 boolean includeShareTotals =
                         schedule.takeTurn(System.nanoTime()) || !isInSync || storeProgress.isAwaited();
-                storeProgress.beforeAttempt();
+                storeProgress.beforeAttempt(limit.getAsLong());
                 isInSync = tryCatchUp(includeShareTotals);
                 storeProgress.onAttempt(isInSync);
                 waitMillis = isInSync ? schedule.pollMillis(System.nanoTime()) : Math.min(MAX_RETRY_MS, waitMillis * 2);
-            } while (storeProgress.pause(waitMillis));
+                idleMillis = isInSync && isNotified ? schedule.millisUntilTurn(System.nanoTime()) : waitMillis;
+            } while (storeProgress.pause(waitMillis, idleMillis));
             finish();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

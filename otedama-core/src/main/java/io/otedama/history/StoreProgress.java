@@ -12,6 +12,8 @@ final class StoreProgress {
 
     private volatile long applied;
     private long wanted;
+    private long notified;
+    private boolean hasUnreadRecord;
     private long timedOut;
     private long lastProgressNs;
     private boolean isAttempting;
@@ -29,7 +31,18 @@ final class StoreProgress {
         notifyAll();
     }
 
-    synchronized void beforeAttempt() {
+    /** Notes that the journal has a record that should not wait for the share totals. */
+    synchronized void onRecord(long sequence) {
+        notified = sequence;
+        if (!hasUnreadRecord) {
+            hasUnreadRecord = true;
+            notifyAll();
+        }
+    }
+
+    /** @param lastReadable the last record that the attempt may read */
+    synchronized void beforeAttempt(long lastReadable) {
+        hasUnreadRecord = notified > lastReadable;
         isAttempting = true;
         lastProgressNs = System.nanoTime();
     }
@@ -85,12 +98,17 @@ final class StoreProgress {
         }
     }
 
-    /** Pauses the follower until its next poll or a reader's request. Returns false once it is stopped. */
-    synchronized boolean pause(long millis) throws InterruptedException {
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    /**
+     * Pauses the follower until its next poll or a reader's request. Returns false once it is stopped.
+     *
+     * @param millis the pause once there is an {@linkplain #onRecord unread record}
+     * @param idleMillis the pause otherwise
+     */
+    synchronized boolean pause(long millis, long idleMillis) throws InterruptedException {
+        long startNs = System.nanoTime();
         boolean hasTimeLeft = true;
         while (hasTimeLeft && !isStopped && !isWakeUpDue) {
-            hasTimeLeft = waitUntil(deadlineNs);
+            hasTimeLeft = waitUntil(startNs + TimeUnit.MILLISECONDS.toNanos(hasUnreadRecord ? millis : idleMillis));
         }
         isWakeUpDue = false;
         return !isStopped;

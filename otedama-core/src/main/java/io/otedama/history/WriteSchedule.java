@@ -29,6 +29,12 @@ final class WriteSchedule {
         return Math.min(MAX_POLL_MS, writeIntervalMillis(nowNs));
     }
 
+    /** Returns how long it is until the share totals are due, but at least the poll interval. */
+    long millisUntilTurn(long nowNs) {
+        long sinceWriteMillis = TimeUnit.NANOSECONDS.toMillis(nowNs - lastWriteNs);
+        return Math.max(pollMillis(nowNs), writeIntervalMillis(nowNs) - sinceWriteMillis);
+    }
+
     /** Returns whether the share totals are due. If so, the next interval starts now. */
     boolean takeTurn(long nowNs) {
         boolean isDue = TimeUnit.NANOSECONDS.toMillis(nowNs - lastWriteNs) >= writeIntervalMillis(nowNs);

@@ -26,11 +26,14 @@ final class AccountStage implements Stage {
     /** With fewer accounts, a pass over all of them takes less than a millisecond or two. */
     static final int LARGE_LEDGER_ACCOUNTS = 1_000;
 
+    private static final int SHARES_PER_NOTICE = 1_024;
+
     private final Accounting accounting;
     private final List<MergedBooks> merged;
     private final LongConsumer retentionListener;
     private final Refusals rejections;
     private final LedgerBacklog backlog;
+    private volatile LongConsumer recordListener = sequence -> {};
 
     /**
      * @param merged the ledgers of merge-mined chains; filled before the first event
@@ -50,6 +53,10 @@ final class AccountStage implements Stage {
         this.rejections = rejections;
         this.backlog = new LedgerBacklog(this::applyShare, onFailure);
         rejections.onRecord(accounting, null);
+    }
+
+    synchronized void addRecordListener(LongConsumer listener) {
+        recordListener = recordListener.andThen(listener);
     }
 
     LedgerBacklog backlog() {
@@ -177,6 +184,9 @@ final class AccountStage implements Stage {
     }
 
     private void apply(RecordView record) {
+        if (record.type() != RecordType.SHARE || record.sequence() % SHARES_PER_NOTICE == 0) {
+            recordListener.accept(record.sequence());
+        }
         accounting.apply(record);
         for (int i = 0; i < merged.size(); i++) { // An indexed loop avoids allocating an iterator for each share.
             merged.get(i).apply(record);

@@ -88,6 +88,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     private final Accounting accounting;
     private final List<MergedBooks> merged = new ArrayList<>();
     private final Refusals refusals = new Refusals();
+    private final AccountStage account;
     private final LedgerBacklog backlog;
     private final JournalSource journal;
     private final Sequence lastStageSequence;
@@ -144,7 +145,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
                 : null;
         BestShareRecords bestShares = new BestShareRecords(algorithm.shareMultiplier());
         SequenceBarrier barrier = addValidators(config.validators());
-        AccountStage account = new AccountStage(accounting, merged, retain, refusals, error -> fail("ledger", error));
+        this.account = new AccountStage(accounting, merged, retain, refusals, error -> fail("ledger", error));
         this.backlog = account.backlog();
         List<List<Stage>> groups = List.of(
                 List.of(
@@ -166,10 +167,19 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     }
 
     /** Adds the validator stages, and returns the barrier on which the following stages wait. */
+    /**
+     * Tells a reader of the journal when there is something to read. The listener receives the sequence of every durable record but
+     * the shares, and of about every thousandth share. It runs on the ledger's thread and must not block. Thread-safe.
+     */
+    public void addRecordListener(LongConsumer listener) {
+        account.addRecordListener(listener);
+    }
+
     private SequenceBarrier addValidators(int count) {
         SequenceBarrier entry = ring.newBarrier();
         if (fastestHasher == null) {
-            Optional.ofNullable(blockingStrategy).ifPresent(PatientWaitStrategy::gatherBatches);
+            Optional.ofNullable(blockingStrategy)
+                    .ifPresent(strategy -> strategy.gatherBatches(ring::getCursor, sessions::get));
             return entry;
         }
         Sequence[] validated = new Sequence[count];

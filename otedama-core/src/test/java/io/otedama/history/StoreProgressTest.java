@@ -1,6 +1,7 @@
 package io.otedama.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +25,7 @@ class StoreProgressTest {
         });
         new Thread(reader).start();
 
-        assertThat(progress.pause(DAY_MS)).isTrue();
+        assertThat(progress.pause(DAY_MS, DAY_MS)).isTrue();
         progress.onApplied(6);
         assertThat(progress.isAwaited()).isTrue();
         switch (outcome) {
@@ -37,10 +38,32 @@ class StoreProgressTest {
     }
 
     @Test
+    void aRecordShortensAnIdlePause() throws Exception {
+        FutureTask<Boolean> pause = new FutureTask<>(() -> progress.pause(1, DAY_MS));
+        Thread follower = new Thread(pause);
+        follower.start();
+        await().until(() -> follower.getState() == Thread.State.TIMED_WAITING);
+
+        progress.onRecord(7);
+
+        assertThat(pause.get()).isTrue();
+    }
+
+    @Test
+    void theFollowerPollsUntilItMayReadTheRecord() throws Exception {
+        progress.onRecord(7);
+        progress.beforeAttempt(6);
+        assertThat(progress.pause(1, DAY_MS)).isTrue();
+
+        progress.beforeAttempt(7);
+        assertThat(progress.pause(DAY_MS, 1)).isTrue();
+    }
+
+    @Test
     void onlyAnUnfinishedAttemptCanStall() {
         assertThat(progress.isStalled(0)).isFalse();
 
-        progress.beforeAttempt();
+        progress.beforeAttempt(Long.MAX_VALUE);
         assertThat(progress.isStalled(0)).isTrue();
         assertThat(progress.isStalled(DAY_MS)).isFalse();
 

@@ -30,6 +30,13 @@ class WriteScheduleTest {
     }
 
     @Test
+    void anIdleFollowerSleepsUntilTheShareTotalsAreDue() {
+        assertThat(schedule.takeTurn(after(3_600_000))).isTrue();
+        assertThat(schedule.millisUntilTurn(after(3_603_000))).isEqualTo(7_000);
+        assertThat(schedule.millisUntilTurn(after(3_620_000))).isEqualTo(WriteSchedule.MAX_POLL_MS);
+    }
+
+    @Test
     void laterSharesAreWrittenEveryTenSeconds() {
         assertThat(schedule.takeTurn(after(3_600_000))).isTrue();
         assertThat(schedule.takeTurn(after(3_609_999))).isFalse();

@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What wakes a stage, and what does not. */
 @Timeout(300)
@@ -91,6 +93,25 @@ class PatientWaitStrategyTest {
         assertThat(available).isZero();
         strategy.release();
         await().until(() -> available == 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 20", "50, 20", "120, 40"})
+    void batchUnderLoadWaitsOnlyUntilAThirdOfTheConnectionsHaveSubmitted(int connections, int batchSize) {
+        strategy.gatherBatches(ring::getCursor, () -> connections, TimeUnit.DAYS.toNanos(1));
+        publish();
+        publish();
+        startStage(1 + batchSize);
+        await().until(() -> available == 1);
+
+        for (int i = 1; i < batchSize; i++) {
+            publish();
+        }
+        await().until(() -> stage.getState() == Thread.State.TIMED_WAITING);
+        assertThat(available).isEqualTo(1);
+        publish();
+
+        await().until(() -> available == 1 + batchSize);
     }
 
     @Test

@@ -311,8 +311,8 @@ public abstract class MinerLoop<J extends LoopJob> {
      * <p>The engine is woken at the end of the turn, or as soon as {@value #MAX_SHARES} shares are queued.
      */
     static final class ShareBatch {
-        /** The maximum number of shares to queue before waking the engine. */
-        static final int MAX_SHARES = 64;
+        /** The maximum number of shares to queue before waking the engine, which writes them while the loop reads on. */
+        static final int MAX_SHARES = 16;
 
         private final IngressLane lane;
         private final Predicate<Runnable> endOfTurn;
