@@ -54,8 +54,14 @@ record Fields(String where, JsonNode object) {
     }
 
     Hash256 hash(String name) {
-        return Calls.parsed(() -> Hash256.ofDisplay(text(name)))
-                .orElseThrow(() -> invalid(name, "is not a hash of 64 hex digits"));
+        String problem = "is not a hash of 64 hex digits";
+        if (object.get(name) instanceof BinaryNode decoded) { // See TransactionJson.
+            if (decoded.binaryValue().length != Hash256.BYTES) {
+                throw invalid(name, problem);
+            }
+            return Hash256.ofInternal(Hex.reversed(decoded.binaryValue()));
+        }
+        return Calls.parsed(() -> Hash256.ofDisplay(text(name))).orElseThrow(() -> invalid(name, problem));
     }
 
     /** Returns the chain work, the expected number of hashes up to a block; 0 if the node does not report it. */

@@ -126,7 +126,7 @@ final class TemplateParser {
      *     collected while that is still cheap
      */
     static TransactionMapper transactionMapper(@Nullable Network network, List<TemplateTransaction> known) {
-        Map<Hash256, TemplateTransaction> byWtxid = new HashMap<>();
+        Map<Hash256, TemplateTransaction> byWtxid = new HashMap<>(2 * known.size());
         known.forEach(transaction -> byWtxid.put(transaction.wtxid(), transaction));
         return (parser, index) -> {
             JsonNode json = TransactionJson.read(parser);
