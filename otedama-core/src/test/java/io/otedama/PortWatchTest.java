@@ -90,6 +90,18 @@ class PortWatchTest {
     }
 
     @Test
+    void portsStayOpenForTheWholeTimeout() {
+        Duration timeout = Duration.ofSeconds(60);
+        try (PortWatch watch =
+                new PortWatch(timeout, age -> age >= 60, () -> true, (where, e, fatal) -> errors.add(e))) {
+            watch.open(List.of(frontEnd));
+            watch.check();
+
+            assertThat(transitions).isEmpty();
+        }
+    }
+
+    @Test
     void aRegionalServerThatMustNotMineClosesItsPortsAtOnceEvenWithoutAWorkTimeout() {
         PortWatch watch =
                 new PortWatch(Duration.ZERO, timeout -> true, () -> false, (where, e, fatal) -> errors.add(e));

@@ -3,12 +3,12 @@ package io.otedama.watch;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
+import io.otedama.internal.TwoSpeedPoll;
 import io.otedama.session.FrontEnd;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 
@@ -18,7 +18,11 @@ import java.util.function.LongPredicate;
  */
 public final class PortWatch implements AutoCloseable {
     private static final Log LOG = Log.of(PortWatch.class);
-    private static final long CHECK_INTERVAL_MS = 500;
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    /** Applies while the ports are closed, or may have to close before the next regular check. */
+    private static final Duration FAST_CHECK_INTERVAL = Duration.ofMillis(500);
+
     private static final long CLOSE_TIMEOUT_MS = 5_000;
 
     private final Duration workTimeout;
@@ -28,6 +32,7 @@ public final class PortWatch implements AutoCloseable {
     private final List<FrontEnd> frontEnds = new ArrayList<>();
     private final ScheduledExecutorService scheduler = Threads.sharedScheduler("otedama-ports");
     private boolean suspended; // guarded by this
+    private boolean isWorkExpiring; // guarded by this
     private String reportedError = ""; // guarded by this
     private boolean closed; // guarded by this
 
@@ -52,8 +57,12 @@ public final class PortWatch implements AutoCloseable {
         if (!isAllowed.getAsBoolean()) {
             check();
         }
-        var unused = scheduler.scheduleWithFixedDelay(
-                this::check, CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        new TwoSpeedPoll(scheduler, FAST_CHECK_INTERVAL, this::poll).start(CHECK_INTERVAL);
+    }
+
+    private synchronized boolean poll() {
+        check();
+        return suspended || isWorkExpiring;
     }
 
     /** Closes or reopens the ports, depending on whether there is valid work. */
@@ -62,7 +71,10 @@ public final class PortWatch implements AutoCloseable {
             return;
         }
         try {
-            boolean workAvailable = workTimeout.isZero() || hasWork.test(workTimeout.toSeconds());
+            isWorkExpiring = !workTimeout.isZero()
+                    && !hasWork.test(
+                            Math.max(0, workTimeout.minus(CHECK_INTERVAL).toSeconds()));
+            boolean workAvailable = !isWorkExpiring || hasWork.test(workTimeout.toSeconds());
             if (!workAvailable || !isAllowed.getAsBoolean()) {
                 if (!suspended) {
                     suspended = true;

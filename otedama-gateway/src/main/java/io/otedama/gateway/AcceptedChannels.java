@@ -75,7 +75,11 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
      */
     void startAccepting(BiConsumer<Channel, InetAddress> listener) {
         onAccepted = listener;
-        servers.forEach(server -> server.config().setAutoRead(true));
+        for (ServerChannel server : servers) {
+            server.config().setAutoRead(true);
+            // Without a scheduled task, Netty wakes an idle loop every second.
+            var unused = server.eventLoop().scheduleAtFixedRate(() -> {}, 1, 1, TimeUnit.HOURS);
+        }
     }
 
     /** Returns whether the port or an event loop is gone. Netty ends a loop after an error, and never replaces it. */

@@ -23,6 +23,7 @@ import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.ThreadWatch;
 import io.otedama.internal.Threads;
+import io.otedama.internal.TwoSpeedPoll;
 import io.otedama.internal.VertxLibraries;
 import io.otedama.security.RepeatLog;
 import io.otedama.security.TlsKeeper;
@@ -42,12 +43,14 @@ import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +78,9 @@ public final class Gateway implements PoolComponent {
 
     /** How often Vert.x looks for a blocked event loop, which it only logs. */
     private static final long BLOCKED_LOOP_CHECK_MS = 10_000;
+
+    /** How often the server is checked for a dead thread, and for its first connection. */
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
 
     private static final String LISTEN_KEY = "http.listen";
     private static final String TLS_KEY = "http.tls";
@@ -217,11 +223,24 @@ public final class Gateway implements PoolComponent {
                     router.handle(request);
                 });
         listen(server);
+        // Without a scheduled task, Netty wakes an idle loop every second. This thread's context is also the server's.
+        ownVertx.setPeriodic(TimeUnit.HOURS.toMillis(1), timer -> {});
         channels.startAccepting((channel, peer) -> memory.onAccepted(channel, peer, isTls()));
-        var unused = watchdog.scheduleWithFixedDelay(() -> checkAlive(channels), 1, 1, TimeUnit.SECONDS);
+        var unused = watchdog.scheduleWithFixedDelay(
+                () -> checkAlive(channels),
+                WATCH_INTERVAL.toMillis(),
+                WATCH_INTERVAL.toMillis(),
+                TimeUnit.MILLISECONDS);
         Runnable sweep = new RepeatLog(LOG).loggingFailures("otedama-http-watch", connections::sweep);
-        var unusedSweeps = watchdog.scheduleWithFixedDelay(
-                sweep, ConnectionWatch.SWEEP_MILLIS, ConnectionWatch.SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+        BooleanSupplier sweepIfConnected = () -> {
+            boolean hasConnections = connections.connections() > 0;
+            if (hasConnections) {
+                sweep.run();
+            }
+            return hasConnections;
+        };
+        new TwoSpeedPoll(watchdog, Duration.ofMillis(ConnectionWatch.SWEEP_MILLIS), sweepIfConnected)
+                .start(WATCH_INTERVAL);
     }
 
     /** Polls, because a thread that dies of a full heap may be unable to notify anybody. */
@@ -394,6 +413,7 @@ public final class Gateway implements PoolComponent {
      * <p>So are HTTPS and host name checks. On the module path, the WebSockets need {@code --add-exports
      * io.vertx.core/io.vertx.core.net.impl=io.otedama.gateway}.
      *
+     * @param hostVertx the router's Vert.x instance. Closing it does not close the gateway
      * @throws IllegalStateException if the gateway was already started or mounted
      */
     public synchronized void mountOn(Router router, Vertx hostVertx) {

@@ -6,7 +6,6 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.NodeException;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
-import io.otedama.internal.Timeline;
 import io.otedama.node.notify.TipHint;
 import io.otedama.node.notify.TipListener;
 import io.otedama.node.rpc.ChainState;
@@ -23,14 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Monitors every daemon periodically: whether it is reachable, on the pool's chain and synchronized, and at which
  * height. It stores the result in {@link CoinDaemon#probe()} for failover and health checks, and sends a {@link
- * TipHint} when a daemon becomes usable. Runs on one thread.
+ * TipHint} when a daemon becomes usable. Runs on one thread at a time.
  */
 final class DaemonWatch {
     private static final Log LOG = Log.of(DaemonWatch.class);
@@ -53,8 +53,7 @@ final class DaemonWatch {
     private final Map<CoinDaemon, BranchCheck> branchChecks = new HashMap<>();
     private final Map<CoinDaemon, DaemonAge> ages = new HashMap<>();
     private final FailureLog failures = new FailureLog();
-    private final CountDownLatch stop = new CountDownLatch(1);
-    private final Thread thread = Threads.of(THREAD_NAME, this::run);
+    private final ScheduledExecutorService scheduler = Threads.sharedScheduler(THREAD_NAME);
 
     DaemonWatch(DaemonGroup daemons, TipListener listener, ErrorHandler errors) {
         this.daemons = daemons;
@@ -67,18 +66,13 @@ final class DaemonWatch {
     /** Probes every daemon once on the calling thread, then continues in the background. */
     void start() {
         probeAll();
-        thread.start();
-    }
-
-    private void run() {
-        errors.guard(THREAD_NAME, CoinRpc::warmUpSubmission); // This thread has nothing else to do yet.
         long pauseNs = daemons.timing().watch().toNanos();
         try {
-            while (!Timeline.current().pause(pauseNs, timeoutNs -> stop.await(timeoutNs, TimeUnit.NANOSECONDS))) {
-                errors.guard(THREAD_NAME, this::probeAll);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            scheduler.execute(() -> errors.guard(THREAD_NAME, CoinRpc::warmUpSubmission));
+            var unused = scheduler.scheduleWithFixedDelay(
+                    () -> errors.guard(THREAD_NAME, this::probeAll), pauseNs, pauseNs, TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException ignored) {
+            // The node was closed during the first probes.
         }
     }
 
@@ -133,7 +127,7 @@ final class DaemonWatch {
             failures.clear(daemon);
             daemon.rejectsLogin(false);
         } catch (NodeException e) {
-            if (failures.isNew(daemon, e) && stop.getCount() > 0) {
+            if (failures.isNew(daemon, e) && !scheduler.isShutdown()) {
                 LOG.warn("{}", e.getMessage());
             }
             daemon.rejectsLogin(e instanceof UnauthorizedException);
@@ -186,13 +180,13 @@ final class DaemonWatch {
         return versionProblem;
     }
 
-    /** Signals the thread to stop; {@link #join} waits for it. */
+    /** Ends the probes; {@link #join} waits for one in progress. */
     void stop() {
-        stop.countDown();
+        scheduler.shutdown();
     }
 
     void join(long timeoutMs) {
-        Threads.join(thread, timeoutMs);
+        Threads.shutdownAndWait(scheduler, timeoutMs);
     }
 
     /**
@@ -207,7 +201,7 @@ final class DaemonWatch {
      *       per tip).
      * </ul>
      *
-     * <p>Confined to the watch thread.
+     * <p>Confined to the watch's scheduler.
      */
     private final class BranchCheck {
         /** The depth below the lower tip at which two chains are compared. Accidental forks are shorter. */

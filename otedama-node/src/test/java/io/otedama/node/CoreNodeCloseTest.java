@@ -29,7 +29,7 @@ class CoreNodeCloseTest {
             node.start();
             await().atMost(SOON).until(() -> fake.calls("waitfornewblock") > 0);
             assertThat(TestNodes.nodeThreads())
-                    .contains("otedama-node-feed", "otedama-node-longpoll", "otedama-node-watch", "otedama-node-zmq");
+                    .contains("otedama-node-feed", "otedama-node-longpoll", "otedama-node-watch-1", "otedama-node-zmq");
 
             long before = System.nanoTime();
             node.close();

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Settings, with the content that their file had when they were loaded. Immutable. */
@@ -46,6 +47,11 @@ final class LoadedSettings {
     /** Returns a value that changes with the file, and with those that it named. */
     List<?> versionOnDisk() {
         return List.of(file == null ? List.of() : version(file), inputVersions());
+    }
+
+    /** Returns the files on which {@link #versionOnDisk} depends. */
+    List<Path> files() {
+        return Stream.concat(Stream.ofNullable(file), inputFiles.stream()).toList();
     }
 
     boolean haveInputFilesChanged() {

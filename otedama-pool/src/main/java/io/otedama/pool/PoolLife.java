@@ -94,6 +94,11 @@ public final class PoolLife {
         }
     }
 
+    /** Returns the label of this pool's threads. */
+    ThreadLabel label() {
+        return label;
+    }
+
     /** Makes the first pool take over these ports and their waiting connections. Call before {@link #run}. */
     void adopt(ServerPorts ports) {
         heldPorts = ports;

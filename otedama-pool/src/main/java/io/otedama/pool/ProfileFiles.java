@@ -31,7 +31,7 @@ import jdk.jfr.Recording;
  * <p>The suffix keeps them out of backups. Immutable.
  */
 final class ProfileFiles {
-    static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** How long the pool may take to begin a recording, and to write it. */
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
@@ -105,6 +105,10 @@ final class ProfileFiles {
         for (Path file : Directories.list(data, "profile-*.lock")) {
             Files.deleteIfExists(file);
         }
+    }
+
+    Path requestFile() {
+        return requested;
     }
 
     /** The pool's side. If there is a request, blocks until its recording or the pool ends. */

@@ -47,6 +47,14 @@ final class ReloadFiles implements AutoCloseable {
         this.failed = file("failed");
     }
 
+    Path handoverFile() {
+        return ownHandover;
+    }
+
+    Path failureFile() {
+        return failed;
+    }
+
     private Path file(String name) {
         return data.resolve("reload-" + name + ".lock");
     }

@@ -8,17 +8,17 @@ import io.otedama.internal.Threads;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.files.FileWatch;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolOptions;
-import io.otedama.security.RepeatLog;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.stratum.ServerPorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 final class ReloadablePool {
     private static final Log LOG = Log.of(RunCommand.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(2);
 
     private final LoadedSettings loaded;
     private final PoolOptions options;
@@ -105,14 +104,13 @@ final class ReloadablePool {
                 }
                 Optional.ofNullable(files).ifPresent(reload -> reload.commit(ReloadFiles.sourceOfData(options)));
                 onStarted.run();
-                repeat("otedama-settings", Duration.ofMillis(SettingsWatch.POLL_INTERVAL_MS), end, watch::poll);
+                watchSettings(watch, end);
                 if (data != null) {
-                    ProfileFiles profiles = new ProfileFiles(data);
-                    repeat("otedama-profile", ProfileFiles.POLL_INTERVAL, end, () -> profiles.serve(end));
+                    serveProfiles(new ProfileFiles(data), end);
                 }
             });
-            if (data != null && files != null) {
-                endOnHandover(data, files, end);
+            if (files != null) {
+                life.label().run(() -> endOnHandover(files, end));
             }
             return life.run(() -> {});
         } finally {
@@ -120,29 +118,44 @@ final class ReloadablePool {
         }
     }
 
-    private static void repeat(String name, Duration interval, StopSignal end, Runnable task) {
-        ScheduledExecutorService scheduler = Threads.sharedScheduler(name);
-        Runnable surviving = new RepeatLog(LOG).loggingFailures(name, task);
-        var unused = scheduler.scheduleWithFixedDelay(surviving, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
-        var unusedEnd = end.requested().thenRun(scheduler::shutdown);
+    private void watchSettings(SettingsWatch settings, StopSignal end) {
+        FileWatch watch = watchUntil(end, "otedama-settings", settings::poll);
+        loaded.files().forEach(watch::onEdit);
+        Optional.ofNullable(files).ifPresent(reload -> watch.onNewFile(reload.failureFile()));
+        watch.start();
     }
 
-    private void endOnHandover(Path directory, ReloadFiles reload, StopSignal end) {
-        Thread thread = Threads.expendable("otedama-handover", () -> {
-            try {
-                new NewFileWait(directory, POLL_INTERVAL, RECHECK_INTERVAL).until(reload::isHandoverRequested);
+    private static void serveProfiles(ProfileFiles profiles, StopSignal end) {
+        BooleanSupplier serve = () -> {
+            profiles.serve(end);
+            return false;
+        };
+        watchUntil(end, "otedama-profile", serve)
+                .onNewFile(profiles.requestFile())
+                .start();
+    }
+
+    private void endOnHandover(ReloadFiles reload, StopSignal end) {
+        BooleanSupplier check = () -> {
+            if (reload.isHandoverRequested()) {
                 isHandingOver = true;
                 end.request();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // The pool is stopping for another reason.
             }
-        });
-        thread.start();
+            return false;
+        };
+        watchUntil(end, "otedama-handover", check)
+                .onNewFile(reload.handoverFile())
+                .start();
+    }
+
+    private static FileWatch watchUntil(StopSignal end, String threadName, BooleanSupplier check) {
+        ScheduledExecutorService scheduler = Threads.sharedScheduler(threadName);
+        FileWatch watch = new FileWatch(scheduler, check);
         var unused = end.requested().thenRun(() -> {
-            if (!isHandingOver) { // Otherwise that thread is running the signal's listeners.
-                thread.interrupt();
-            }
+            scheduler.shutdown();
+            watch.close();
         });
+        return watch;
     }
 
     /** Returns true, with the lock held, if this pool must resume. */

@@ -7,6 +7,7 @@ import io.otedama.internal.Log;
 import io.otedama.operation.Operation;
 import io.otedama.operation.Reload;
 import io.otedama.pool.check.StartCheck;
+import io.otedama.pool.files.FileWatch;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.spi.ComponentHealth;
@@ -23,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * fails with the running settings.
  */
 final class SettingsWatch {
-    static final long POLL_INTERVAL_MS = 500;
-
     /** A rejected file is checked again every minute, because the cause may be outside it. */
     static final int RECHECK_POLLS = 120;
 
@@ -63,8 +62,12 @@ final class SettingsWatch {
         return health;
     }
 
-    /** Blocks up to the RPC timeouts if the file has changed. */
-    void poll() {
+    /**
+     * Blocks up to the RPC timeouts if the file has changed.
+     *
+     * @return whether the next poll must follow after {@link FileWatch#POLL_INTERVAL}, even if no file changes
+     */
+    boolean poll() {
         polls++;
         Optional<String> failure = lastFailure.get();
         List<?> version = running.versionOnDisk();
@@ -75,7 +78,7 @@ final class SettingsWatch {
             isFailureOfFile = polls <= blamesFileUntil;
         }
         if (problem != null && !isStable) {
-            return; // An editor may have removed or emptied the file in order to save it.
+            return true; // An editor may have removed or emptied the file in order to save it.
         }
         if (problem != null) {
             health = ComponentHealth.degraded(COMPONENT, problem)
@@ -90,6 +93,7 @@ final class SettingsWatch {
         } else {
             health = null;
         }
+        return health != null || isUndecided || !isStable || polls <= blamesFileUntil;
     }
 
     private void examine(List<?> version) {

@@ -119,6 +119,7 @@ class ModuleArchitectureTest {
             "io.otedama.pool.demo",
             "io.otedama.pool.drill",
             "io.otedama.pool.embed",
+            "io.otedama.pool.files",
             "io.otedama.pool.init",
             "io.otedama.pool.input",
             "io.otedama.pool.data.payout",

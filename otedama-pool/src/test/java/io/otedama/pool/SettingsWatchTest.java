@@ -119,6 +119,20 @@ class SettingsWatchTest {
     }
 
     @Test
+    void pollingContinuesOnlyUntilTheFileIsValidAndUnchanged() throws IOException {
+        assertThat(watch.poll()).isTrue();
+        assertThat(watch.poll()).isFalse();
+
+        Files.writeString(file, original + "{");
+        assertThat(codeAfter(5)).isEqualTo(INVALID);
+        assertThat(watch.poll()).isTrue();
+
+        Files.writeString(file, original);
+        assertThat(codeAfter(SettingsWatch.LATE_REPORT_POLLS)).isEmpty();
+        assertThat(watch.poll()).isFalse();
+    }
+
+    @Test
     void fileThatAnEditorIsReplacingIsNotReported() throws IOException {
         Files.move(file, directory.resolve("pool.yaml~"));
         assertThat(codeAfter(1)).isEmpty();

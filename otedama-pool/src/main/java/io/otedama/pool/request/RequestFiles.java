@@ -20,8 +20,11 @@ record RequestFiles(Path directory, String id) {
         return new RequestFiles(directory, UUID.randomUUID().toString());
     }
 
+    static boolean isRequest(String fileName) {
+        return fileName.endsWith(REQUEST);
+    }
+
     static List<RequestFiles> unclaimed(Path directory) throws IOException {
-        // Called several times a second, so it avoids the glob and the stream that Files would set up each time.
         String[] names = directory.toFile().list();
         if (names == null && Files.isDirectory(directory)) {
             throw new IOException("the directory cannot be listed");
@@ -30,7 +33,7 @@ record RequestFiles(Path directory, String id) {
             return List.of();
         }
         return Arrays.stream(names)
-                .filter(name -> name.endsWith(REQUEST))
+                .filter(RequestFiles::isRequest)
                 .map(name -> new RequestFiles(directory, name.substring(0, name.length() - REQUEST.length())))
                 .toList();
     }

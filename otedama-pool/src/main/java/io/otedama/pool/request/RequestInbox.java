@@ -13,6 +13,7 @@ import io.otedama.internal.SpareHeap;
 import io.otedama.internal.Threads;
 import io.otedama.metrics.Fleet;
 import io.otedama.operator.RunPayoutsAction;
+import io.otedama.pool.files.FileWatch;
 import io.otedama.pool.request.RequestCodec.Message;
 import io.otedama.pool.request.RequestCodec.Request;
 import io.otedama.pool.settings.DataDirectory;
@@ -25,7 +26,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Applies the operator actions that commands send to a running pool, one at a time and on its own thread. Only payout runs overlap. */
@@ -35,13 +35,16 @@ public final class RequestInbox implements AutoCloseable {
     /** A request takes several times its size while it is parsed. */
     private static final int MAX_REQUEST_BYTES = (int) Math.min(RequestCodec.MAX_BYTES, SpareHeap.BYTES / 6);
 
-    private static final long POLL_MS = 500;
     private static final long CLOSE_MS = 5_000;
 
     private final Path directory;
     private final Pool pool;
     private final RepeatLog repeats = new RepeatLog(LOG);
     private final ScheduledExecutorService thread = Threads.sharedScheduler("otedama-requests");
+    private final FileWatch watch = new FileWatch(thread, () -> {
+        poll();
+        return false;
+    });
 
     public RequestInbox(Path data, Pool pool) {
         this.directory = DataDirectory.REQUESTS.in(data);
@@ -53,7 +56,7 @@ public final class RequestInbox implements AutoCloseable {
         try {
             delete(directory);
             Files.createDirectory(directory, ownerOnly());
-            var unused = thread.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+            watch.onNewFile(directory, RequestFiles::isRequest).start();
         } catch (IOException | UncheckedIOException e) {
             LOG.warn(
                     "Cannot create {}, so commands cannot change the ledger while this pool runs. Use the admin API"
@@ -198,6 +201,7 @@ public final class RequestInbox implements AutoCloseable {
     /** Waits briefly for an action in progress. Call before the pool closes. */
     @Override
     public void close() {
+        watch.close();
         Threads.shutdownAndWait(thread, CLOSE_MS);
         try {
             Files.deleteIfExists(directory);

@@ -8,13 +8,13 @@ import io.otedama.internal.Threads;
 import io.otedama.internal.WholeFile;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.Json;
+import io.otedama.pool.files.FileWatch;
 import io.otedama.security.RepeatLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StatusResponder implements AutoCloseable {
     private static final Log LOG = Log.of(StatusResponder.class);
-    private static final long POLL_MS = 500;
     private static final long CLOSE_MS = 2_000;
 
     private final Path data;
@@ -32,6 +31,7 @@ public final class StatusResponder implements AutoCloseable {
     private final Supplier<PoolStatus> status;
     private final RepeatLog repeats = new RepeatLog(LOG);
     private final ScheduledExecutorService scheduler = Threads.sharedScheduler("otedama-status");
+    private final FileWatch watch = new FileWatch(scheduler, this::poll);
     private @Nullable HeldFile lock;
 
     private StatusResponder(Path data, Supplier<PoolStatus> status) {
@@ -43,18 +43,20 @@ public final class StatusResponder implements AutoCloseable {
     public static StatusResponder start(Path data, Supplier<PoolStatus> status) {
         StatusResponder responder = new StatusResponder(data, status);
         responder.tryLock();
-        var unused = responder.scheduler.scheduleWithFixedDelay(
-                responder.repeats.loggingFailures("otedama-status", responder::poll),
-                POLL_MS,
-                POLL_MS,
-                TimeUnit.MILLISECONDS);
+        responder.watch.onNewFile(responder.files.requested()).start();
         return responder;
     }
 
-    private void poll() {
-        if (tryLock() && files.requested().toFile().exists()) {
+    /** Returns whether the lock or a response is still outstanding. */
+    private boolean poll() {
+        if (tryLock() && isRequested()) {
             respond();
         }
+        return lock == null || isRequested();
+    }
+
+    private boolean isRequested() {
+        return files.requested().toFile().exists();
     }
 
     /** During a reload, the old pool keeps the lock for a moment longer than the journal. */
@@ -97,6 +99,7 @@ public final class StatusResponder implements AutoCloseable {
 
     @Override
     public void close() {
+        watch.close();
         Threads.offer(scheduler, () -> {
             scheduler.shutdown(); // Otherwise a poll could take the lock again.
             release();

@@ -77,6 +77,8 @@ public final class LoopGroup extends MultiThreadIoEventLoopGroup {
 
             @Override
             protected void run() {
+                // Without a scheduled task, Netty wakes an idle loop every second.
+                var unused = scheduleAtFixedRate(() -> {}, 1, 1, TimeUnit.HOURS);
                 watch.watching(super::run).run();
                 ioHandler().prepareToDestroy(); // Netty leaves the sockets open if shutdown starts during a task.
             }
