@@ -1,22 +1,23 @@
 #!/usr/bin/env bash
 # Measures everything in the tables of docs/project/performance.md and writes one JSON file per measurement, the saturation curve as
-# a picture, and the tables. About two hours; keep the host otherwise idle.
+# a picture, and the tables. About two and a half hours; keep the host otherwise idle.
 #
 #   benchmarks/performance.sh [--quick] [OUTPUT_DIRECTORY] [STEP ...]
 #
-# Steps: load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth realistic backup start previous (default: all).
+# Steps: load sv2 curve fanout tip storm cases jmh replica drill upstream memory peers growth realistic backup start previous (default: all).
 # --quick: seconds instead of minutes, as a smoke test whose numbers are meaningless.
 # POOL: the start script of the pool to measure, such as that of an unpacked archive; the default is the build's.
 # PREVIOUS: the start script of an earlier release, packaged like POOL, to compare with it in the step previous.
 # POOL_FLAGS: JVM flags of the baseline server and of pools inside the benchmark's process; by default the cheapest collector.
-# CKPOOL: path of a ckpool (docs/project/benchmarks.md) to measure beside Otedama in the steps realistic, memory and ckpool.
-# CKPOOL_DIFFICULTY: the difficulty at which it accepts every hash; -1 if it supports only whole numbers.
+# CKPOOL, GOPOOL: paths of a ckpool with ZMQ and of a goPool (docs/project/benchmarks.md), to measure beside Otedama in
+#   the steps realistic, memory and peers.
+# CKPOOL_DIFFICULTY: the difficulty at which ckpool accepts every hash; -1 if it supports only whole numbers.
 # GROWTH_DAYS: the ages at which the step growth measures a pool; the default is 1,30, and 365 needs 50 GB of disk.
 # TRANSLATOR: path of a release build of translator_sv2 to measure beside Otedama in the step upstream.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-known='load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth realistic backup start previous'
+known='load sv2 curve fanout tip storm cases jmh replica drill upstream memory peers growth realistic backup start previous'
 usage() { sed -n '2,/^set /s/^# \{0,1\}//p' benchmarks/performance.sh; }
 refuse() { # MESSAGE
   printf '%s\n\n' "$1" >&2
@@ -39,23 +40,27 @@ esac
 out=${1:-benchmarks/results}
 shift || true
 read -r -a steps <<<"${*:-$known}"
+steps=("${steps[@]/#ckpool/peers}") # another name of that step
 [[ $out != -* ]] || refuse "there is no option '$out'"
 ! is_step "$out" || refuse "'$out' is a step: name the output directory before it"
 for step in "${steps[@]}"; do
   is_step "$step" || refuse "no step is called '$step'"
 done
-for program in CKPOOL TRANSLATOR POOL PREVIOUS; do
+for program in CKPOOL GOPOOL TRANSLATOR POOL PREVIOUS; do
   [[ -z ${!program:-} || -x ${!program} ]] || refuse "$program: there is no program ${!program}; write its whole path"
 done
+peers=(${CKPOOL:+ckpool} ${GOPOOL:+gopool})
 bench=benchmarks/target/otedama-bench.jar
 pool=examples/target/otedama-pool.jar
 script=${POOL:-examples/target/otedama/bin/otedama}
 read -r -a flags <<<"${POOL_FLAGS:--XX:+UseParallelGC}"
 address=bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4
 transactions=2000 # of a template
+arrivals=6 # new transactions a second, each of which displaces another
 every_hash=0.00000000023283064365386963 # 2^-32
 # Room for a block's shares at peak throughput, which no pool sees: else the growth of the sets would be measured.
 duplicate_capacity=4194304
+jmh_runs=(-f 5 -wi 3 -i 2 -w 1s -r 1s) # Scores differ most between JVMs, so their error needs several.
 
 is_current() { # JAR: true if it exists and none of its sources is newer
   [[ -f $1 && -z $(find pom.xml ./*/pom.xml ./*/src/main testing/*/src/main -type f -newer "$1" -print -quit) ]]
@@ -66,6 +71,8 @@ work=$(mktemp -d "${TMPDIR:-/tmp}/otedama-performance.XXXXXX")
 flags+=("-Djava.io.tmpdir=$work") # Java does not look at TMPDIR
 started=()
 background=()
+within=() # the command that runs a program where the pool runs
+miners=() # the load generator's options that this pool needs
 generator_flags=()
 node_flags=()
 # For a mock node or load generator that has little to do: its optimising compiler would disturb the pools.
@@ -79,6 +86,8 @@ stop_all() {
     wait "$pid" 2>/dev/null || true
   done
   started=()
+  within=()
+  miners=()
 }
 trap 'stop_all; rm -rf "$work"' EXIT
 
@@ -89,7 +98,7 @@ start_until() { # SED_SCRIPT NAME COMMAND...: ready once the script finds someth
   local ready=$1 name=$2
   shift 2
   : >"$work/$name.out" # else it may not be there yet when it is read
-  "$@" >"$work/$name.out" 2>"$work/$name.err" &
+  ${within[@]+"${within[@]}"} "$@" >"$work/$name.out" 2>"$work/$name.err" &
   pid=$!
   started+=("$pid")
   for _ in $(seq 1200); do
@@ -108,7 +117,9 @@ start_bare() {
 }
 
 start_node() { # BLOCK_EVERY
-  start node java ${node_flags[@]+"${node_flags[@]}"} -jar "$bench" mock-node --listen 127.0.0.1:0 --transactions "$transactions" --difficulty 1000000 --block-every "$1"
+  start node java ${node_flags[@]+"${node_flags[@]}"} -jar "$bench" mock-node --listen 127.0.0.1:0 --zmq 127.0.0.1:0 \
+    --transactions "$transactions" --arrivals "$arrivals" --difficulty 1000000 --block-every "$1"
+  zmq=$(sed -n 's/^mock-node: zmq at //p' "$work/node.out")
   daemon=http://bench:bench@$server
 }
 
@@ -179,25 +190,75 @@ start_ckpool() { # BLOCK_EVERY
   stop_all
   start_node "$1"
   mkdir -p "$work/ckpool"
+  # With notify, it relies on ZMQ and does not poll the node.
   cat >"$work/ckpool.conf" <<JSON
-{"btcd": [{"url": "$server", "auth": "bench", "pass": "bench"}], "btcaddress": "$address", "serverurl": ["$free"],
- "mindiff": $easy, "startdiff": $easy, "highdiff": $easy, "zmqblock": "ipc://$work/none", "logdir": "$work/ckpool/logs"}
+{"btcd": [{"url": "$server", "auth": "bench", "pass": "bench", "notify": true}], "zmqblock": "$zmq",
+ "btcaddress": "$address", "serverurl": ["$free"], "logdir": "$work/ckpool/logs",
+ "mindiff": $easy, "startdiff": $easy, "highdiff": $easy}
 JSON
   start_until 's/.*Network diff set.*/ready/p' ckpool bash -c 'exec "$0" "$@" 2>&1' \
     "$CKPOOL" -q -c "$work/ckpool.conf" -s "$work/ckpool" -n bench
   server=$free
 }
 
+# Until stop_all, programs start in a network namespace that has only loopback.
+enter_namespace() {
+  start_until 's/^up$/ready/p' namespace unshare --map-root-user --net sh -c 'ip link set lo up && echo up && exec sleep infinity'
+  within=(nsenter --target "$pid" --user --net --preserve-credentials)
+}
+
+start_gopool() { # BLOCK_EVERY
+  enter_namespace # goPool asks outside services for prices
+  start_node "$1"
+  local config=$work/gopool/data/config
+  rm -rf "$work/gopool"
+  mkdir -p "$config"
+  printf 'rpc_user = "bench"\nrpc_pass = "bench"\n' >"$config/secrets.toml"
+  # Its first backup can lock its database while it starts.
+  printf '[backblaze_backup]\nkeep_local_copy = false\n' >"$config/services.toml"
+  cat >"$config/config.toml" <<TOML
+[node]
+payout_address = "$address"
+rpc_url = "http://$server"
+zmq_hashblock_addr = "$zmq"
+zmq_rawblock_addr = "$zmq"
+[mining]
+pool_fee_percent = 0.0
+[server]
+pool_listen = "127.0.0.1:3333"
+status_listen = "127.0.0.1:8080"
+status_tls_listen = ""
+[stratum]
+stratum_tls_listen = "127.0.0.1:4333"
+TOML
+  cat >"$config/tuning.toml" <<TOML
+[difficulty]
+min_difficulty = 0.0000000002
+default_difficulty = 0.0000000002
+lock_suggested_difficulty = true
+vardiff_enabled = false
+[rate_limits]
+disable_connect_rate_limits = true
+TOML
+  start_until 's/.*zmq watcher healthy.*/ready/p' gopool env --chdir="$work/gopool" "$GOPOOL" -allow-rpc-creds -stdout
+  server=127.0.0.1:3333
+  # It pays the address in the login, and delays a miner's first job unless the miner suggests a difficulty.
+  miners=(--user "$address.rig{n}" --difficulty 0.0000000002)
+}
+
 seconds() { if $quick; then echo 1; else echo "$1"; fi; }
+
+# drive COMMAND NAME OPTIONS...: runs load or tip against the server that was started last
+drive() {
+  rm -f "$out/$2.json" # an old result must not pass for a new one
+  ${within[@]+"${within[@]}"} java ${generator_flags[@]+"${generator_flags[@]}"} -jar "$bench" "$1" --server "$server" \
+    --pid "$pid" --label "$2" --json "$out/$2.json" ${miners[@]+"${miners[@]}"} "${@:3}"
+}
 
 # load NAME OPTIONS...
 load() {
-  local name=$1
-  shift
-  echo "== $name"
-  rm -f "$out/$name.json" # an old result must not pass for a new one
-  java ${generator_flags[@]+"${generator_flags[@]}"} -jar "$bench" load --server "$server" --pid "$pid" \
-    --label "$name" --json "$out/$name.json" "$@" | {
+  echo "== $1"
+  drive load "$@" | {
     grep -E 'numbers\.(load|fanout|storms).*(acceptedPerSecond|serverCpuMicrosPerShare|Median|untilAll|p99|poolP99AtMostMillis) ' || true
   }
 }
@@ -244,16 +305,23 @@ step_storm() {
     --storm-rounds 3 --warmup "$(seconds 5)" --seconds "$(seconds 10)" ${metrics[@]+"${metrics[@]}"}
 }
 
-step_ckpool() { # NAME START: the same of both pools
-  "$2" 60
-  load "ckpool-50x1-$1" --connections 50 --depth 1 --warmup "$(seconds 15)" --seconds "$(seconds 15)"
-  load "ckpool-50x8-$1" --connections 50 --depth 8 --warmup "$(seconds 5)" --seconds "$(seconds 15)"
+start_peer() { # otedama | ckpool | gopool, BLOCK_EVERY
+  if [[ $1 == otedama ]]; then start_pool "$2"; else "start_$1" "$2"; fi
+}
+
+step_peer_saturated() { # POOL ROUND
+  start_peer "$1" 60
+  load "peers-50x1-$1-$2" --connections 50 --depth 1 --warmup "$(seconds 15)" --seconds "$(seconds 10)"
+  load "peers-50x8-$1-$2" --connections 50 --depth 8 --warmup "$(seconds 2)" --seconds "$(seconds 10)"
   stop_all
-  "$2" 60
-  load "ckpool-paced-$1" --connections 500 --rate 5000 --warmup "$(seconds 15)" --seconds "$(seconds 20)"
+}
+
+step_peer() { # POOL
+  start_peer "$1" 60
+  load "peers-paced-$1" --connections 500 --rate 5000 --warmup "$(seconds 15)" --seconds "$(seconds 20)"
   stop_all
-  "$2" 2
-  step_tip "ckpool-tip-$1" 30
+  start_peer "$1" 2
+  step_tip "peers-tip-$1" 30
   stop_all
 }
 
@@ -278,9 +346,9 @@ await_background() {
   background=()
 }
 
-# Bitcoin's block interval matters here: both pools keep something per share and per template until the next block.
-start_for_real_load() { # small | standard | ckpool
-  if [[ $1 == ckpool ]]; then start_ckpool 600; else start_plain_pool "$1" 600; fi
+# Bitcoin's block interval matters here: the pools keep something per share and per template until the next block.
+start_for_real_load() { # small | standard | ckpool | gopool
+  if [[ $1 == small || $1 == standard ]]; then start_plain_pool "$1" 600; else "start_$1" 600; fi
 }
 
 step_realistic() { # LOAD POOL MINERS RATE WARMUP SECONDS: the second and third minute, and then the warm pool
@@ -307,8 +375,7 @@ step_memory() { # NAME POOL
 }
 
 step_tip() { # NAME BLOCKS
-  java -jar "$bench" tip --server "$server" --pid "$pid" --node "$daemon" --connections 500 \
-    --blocks "$($quick && echo 2 || echo "$2")" --label "$1" --json "$out/$1.json"
+  drive tip "$1" --node "$daemon" --connections 500 --blocks "$($quick && echo 2 || echo "$2")"
 }
 
 with_build() { # current | earlier, COMMAND...
@@ -393,10 +460,10 @@ for step in "${steps[@]}"; do
           echo '== jmh: RandomX is left out, since librandomx is not installed'
           randomx=(-e RandomX)
         fi
-        java -jar "$bench" jmh -wi 2 -i 3 -w 1s -r 1s -p producers=2 -p journal=MEMORY -p waitMode=BLOCKING,YIELDING \
+        java -jar "$bench" jmh "${jmh_runs[@]}" -p producers=2 -p journal=MEMORY -p waitMode=BLOCKING,YIELDING \
           -rf json -rff "$out/jmh.json" ShareCheck Scrypt Pipeline 'ProofOfWork.*header' "${randomx[@]}" >"$work/jmh.out"
         sed -n '/cpu ratio/,$p' "$work/jmh.out"
-        java "-Djava.io.tmpdir=$work" -jar "$bench" jmh -foe true -p storedWorkers=100000 -p storedAccounts=1000 \
+        java "-Djava.io.tmpdir=$work" -jar "$bench" jmh "${jmh_runs[@]}" -foe true -p storedWorkers=100000 -p storedAccounts=1000 \
           -p peerMessage=COMPACT_BLOCK -p federationPools=250 -rf json -rff "$out/jmh-components.json" \
           'Session(Load|Save)' 'Store(Write|Balance|Chart)' Federation >"$work/jmh.out"
         sed -n '/cpu ratio/,$p' "$work/jmh.out"
@@ -421,21 +488,23 @@ for step in "${steps[@]}"; do
       java "${flags[@]}" -jar "$bench" upstream --pool "$script" --json "$out/upstream.json" \
         ${TRANSLATOR:+--translator "$TRANSLATOR"} $($quick && echo --rate 1000 --warmup 0 --seconds 1 --kills 2)
       ;;
-    memory) # One pool at a time: a slow host cannot connect the miners of both before the load generator gives up.
+    memory) # One pool at a time: a slow host cannot connect the miners of two before the load generator gives up.
       in_background memory-otedama step_memory otedama standard
       await_background
-      [[ -z ${CKPOOL:-} ]] || in_background memory-ckpool step_memory ckpool ckpool
-      await_background
+      for name in ${peers[@]+"${peers[@]}"}; do
+        in_background "memory-$name" step_memory "$name" "$name"
+        await_background
+      done
       ;;
     realistic) # The pools of one load run in the same seconds, and so do the two light loads, which span a new block.
-      for name in small standard ${CKPOOL:+ckpool}; do
+      for name in small standard ${peers[@]+"${peers[@]}"}; do
         in_background "home-$name" step_realistic home "$name" 20 4 150 300
       done
-      for name in standard ${CKPOOL:+ckpool}; do
+      for name in small standard ${peers[@]+"${peers[@]}"}; do
         in_background "medium-$name" step_realistic medium "$name" 500 100 150 300
       done
       await_background
-      for name in standard ${CKPOOL:+ckpool}; do
+      for name in standard ${peers[@]+"${peers[@]}"}; do
         in_background "large-$name" step_realistic large "$name" 2000 1000 20 60
       done
       await_background
@@ -452,13 +521,19 @@ for step in "${steps[@]}"; do
           --json "$out/start-$size.json" $($quick && echo --starts 1 --miners 5 --rest 0)
       done
       ;;
-    ckpool)
-      if [[ -z ${CKPOOL:-} ]]; then
-        echo '== ckpool: left out, since CKPOOL names none'
+    peers) # The rounds alternate, so that a drift of the host affects all pools.
+      if [[ ${#peers[@]} == 0 ]]; then
+        echo '== peers: left out, since neither CKPOOL nor GOPOOL names one'
         continue
       fi
-      step_ckpool otedama start_pool
-      step_ckpool ckpool start_ckpool
+      for round in 1 2 3; do
+        for name in otedama "${peers[@]}"; do
+          step_peer_saturated "$name" "$round"
+        done
+      done
+      for name in otedama "${peers[@]}"; do
+        step_peer "$name"
+      done
       ;;
     previous) # Light loads run in the same seconds. Heavy ones alternate, so that a drift of the host affects both builds.
       if [[ -z ${PREVIOUS:-} ]]; then
@@ -466,6 +541,7 @@ for step in "${steps[@]}"; do
         continue
       fi
       for round in {current,earlier}-{1,2}; do
+        in_background "rest-$round" with_build "${round%-*}" step_previous_paced "rest-$round" 1 none small
         in_background "home-$round" with_build "${round%-*}" step_previous_paced "home-$round" 20 4 small
         in_background "paying-$round" with_build "${round%-*}" step_previous_paced "paying-$round" 500 100 standard 'payout: pplns'
       done

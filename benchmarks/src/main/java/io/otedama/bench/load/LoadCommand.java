@@ -38,6 +38,8 @@ import picocli.CommandLine.Option;
         description = "Generates miner load on any Stratum server and measures throughput and latency; or compares"
                 + " two reports.")
 public final class LoadCommand extends LoadingCommand {
+    private static final int MILLIS_PER_MINUTE = 60_000;
+
     @Option(
             names = "--rate",
             paramLabel = "R",
@@ -101,10 +103,19 @@ public final class LoadCommand extends LoadingCommand {
         if (plan.premine > 0) {
             report.number("premineSeconds", round(premineSeconds));
         }
-        report.number("load", run.measure(pace, seconds).toJson());
-        run.requireConnections();
         ServerProcess server = new ServerProcess(plan.pids());
+        Map<Path, Long> sleepsBefore = server.sleepsByThread();
+        Measurement measured = run.measure(pace, seconds);
+        report.number("load", measured.toJson());
+        run.requireConnections();
         if (server.isKnown()) {
+            Map<Path, Long> sleeps = server.sleepsByThread();
+            long wakeUps = sleeps.entrySet().stream()
+                    .mapToLong(thread -> thread.getValue() - sleepsBefore.getOrDefault(thread.getKey(), 0L))
+                    .sum();
+            report.number("serverThreads", sleeps.size())
+                    .number("serverWakeUpsPerSecond", round(wakeUps / measured.seconds()))
+                    .number("serverCpuMillisPerMinute", round(measured.serverCores() * MILLIS_PER_MINUTE));
             report.number("serverResidentBytes", server.residentBytes())
                     .number("serverPeakResidentBytes", server.peakResidentBytes());
         }

@@ -27,6 +27,7 @@ final class LoadLoop implements Miner.Listener {
 
     final EventLoop eventLoop;
     final FanoutLog fanout = new FanoutLog();
+    final FanoutLog fanoutWithTransactions = new FanoutLog();
 
     /** The miners that submit shares, in round-robin order. */
     final List<Miner> miners = new ArrayList<>();
@@ -102,6 +103,11 @@ final class LoadLoop implements Miner.Listener {
     @Override
     public void onNewBlock(Miner miner) {
         fanout.recordArrival(miner.previousBlock().toString(), System.nanoTime());
+    }
+
+    @Override
+    public void onTransactions(Miner miner) {
+        fanoutWithTransactions.recordArrival(miner.previousBlock().toString(), System.nanoTime());
     }
 
     @Override

@@ -211,8 +211,17 @@ public final class LoadRun implements AutoCloseable {
 
     /** Returns the new-block jobs that have reached nearly all connections so far, keyed by previous block hash. */
     Map<String, Broadcast> fanouts() {
+        return broadcasts(loop -> loop.fanout);
+    }
+
+    /** Like {@link #fanouts}, for the first job on each block that has transactions. */
+    Map<String, Broadcast> fanoutsWithTransactions() {
+        return broadcasts(loop -> loop.fanoutWithTransactions);
+    }
+
+    private Map<String, Broadcast> broadcasts(Function<LoadLoop, FanoutLog> log) {
         int minConnections = (plan.connections - plan.slowReaders) * 9 / 10;
-        return FanoutLog.merge(queryLoops(loop -> loop.fanout.broadcasts()), Math.max(1, minConnections));
+        return FanoutLog.merge(queryLoops(loop -> log.apply(loop).broadcasts()), Math.max(1, minConnections));
     }
 
     /** Stops submitting and waits for the outstanding responses. Returns how many never arrived. */

@@ -1,5 +1,6 @@
 package io.otedama.bench.load;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.bench.load.FanoutLog.Broadcast;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.LatencyHistogram;
@@ -16,8 +17,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
@@ -28,7 +31,7 @@ import picocli.CommandLine.Option;
  *
  * <p>The command learns of each new block from the daemon's {@code waitfornewblock} call, and keeps idle miners
  * connected to the pool. It reports the time from the return of that call until the first and the last miner have
- * received a job that builds on the new block.
+ * received a job that builds on the new block, and until the last has one with transactions, which earns fees.
  */
 @Command(
         name = "tip",
@@ -38,6 +41,9 @@ public final class TipCommand extends LoadingCommand {
     private static final long POLL_INTERVAL_MILLIS = 100;
 
     private static final Duration LONG_POLL_TIMEOUT = Duration.ofSeconds(5);
+
+    /** How long the last block's job with transactions may follow its first job. */
+    private static final Duration TRANSACTIONS_TIMEOUT = Duration.ofSeconds(5);
 
     @Option(
             names = "--node",
@@ -118,15 +124,30 @@ public final class TipCommand extends LoadingCommand {
             throw new IllegalStateException("no new block reached both the daemon and the server's miners in " + seconds
                     + " s. Does the server use this daemon?");
         }
-        LatencyHistogram first = new LatencyHistogram();
-        LatencyHistogram last = new LatencyHistogram();
-        measured.forEach((block, broadcast) -> {
-            // The server may learn of the block a moment before this process does.
-            long tipNs = Objects.requireNonNull(announcedNs.get(block));
-            first.add(broadcast.firstNs() - tipNs, 1);
-            last.add(broadcast.lastNs() - tipNs, 1);
-        });
-        report.number("tipToFirstMinerMicros", first.toJson());
-        report.number("tipToLastMinerMicros", last.toJson());
+        report.number("tipToFirstMinerMicros", sinceAnnounced(measured, Broadcast::firstNs));
+        report.number("tipToLastMinerMicros", sinceAnnounced(measured, Broadcast::lastNs));
+        Map<String, Broadcast> withTransactions = awaitTransactions(run, measured.keySet());
+        if (!withTransactions.isEmpty()) {
+            report.number("tipToLastMinerWithTransactionsMicros", sinceAnnounced(withTransactions, Broadcast::lastNs));
+        }
+    }
+
+    /** Returns the first jobs with transactions on these blocks. A block has none if the mempool was empty. */
+    private static Map<String, Broadcast> awaitTransactions(LoadRun run, Set<String> blocks) {
+        long endNs = System.nanoTime() + TRANSACTIONS_TIMEOUT.toNanos();
+        while (!run.fanoutsWithTransactions().keySet().containsAll(blocks) && System.nanoTime() - endNs < 0) {
+            Waits.millis(POLL_INTERVAL_MILLIS);
+        }
+        Map<String, Broadcast> broadcasts = run.fanoutsWithTransactions();
+        broadcasts.keySet().retainAll(blocks);
+        return broadcasts;
+    }
+
+    private ObjectNode sinceAnnounced(Map<String, Broadcast> broadcasts, ToLongFunction<Broadcast> receivedNs) {
+        LatencyHistogram delays = new LatencyHistogram();
+        // The server may learn of the block a moment before this process does.
+        broadcasts.forEach((block, broadcast) ->
+                delays.add(receivedNs.applyAsLong(broadcast) - Objects.requireNonNull(announcedNs.get(block)), 1));
+        return delays.toJson();
     }
 }

@@ -27,6 +27,12 @@ public final class Miner {
         default void onNewBlock(Miner miner) {}
 
         /**
+         * Called for the first job on a new block that has transactions besides the coinbase. The jobs of a Stratum V2 standard
+         * channel do not show that.
+         */
+        default void onTransactions(Miner miner) {}
+
+        /**
          * Called with the response to a submit.
          *
          * @param code 0 if accepted, otherwise the server's error code; Stratum V2 errors are mapped to the equivalent
@@ -72,6 +78,7 @@ public final class Miner {
     private @Nullable ShareSource source;
     private Hash256 previousBlock = Hash256.ZERO;
     private boolean hadWork;
+    private boolean awaitsTransactions;
     private boolean sentGood;
     private int outstanding;
     private long lastId;
@@ -106,6 +113,7 @@ public final class Miner {
         connection = sv2 == null ? new V1Socket(channel, this) : new V2Socket(channel, this, sv2);
         channel.pipeline().addLast(connection);
         hadWork = false;
+        awaitsTransactions = false;
         lastId = 0;
         acceptedThrough = 0;
     }
@@ -224,7 +232,12 @@ public final class Miner {
             hadWork = true;
             listener.onWork(this);
         } else if (isNewBlock) {
+            awaitsTransactions = true;
             listener.onNewBlock(this);
+        }
+        if (awaitsTransactions && !job.shared().branch().isEmpty()) {
+            awaitsTransactions = false;
+            listener.onTransactions(this);
         }
     }
 

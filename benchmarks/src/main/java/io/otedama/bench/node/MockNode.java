@@ -24,6 +24,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.codec.http.HttpVersion;
 import io.otedama.bench.miner.MinerLoops;
+import io.otedama.bench.run.LoopbackAddress;
 import io.otedama.internal.Threads;
 import io.otedama.node.regtest.UncheckedChain;
 import io.otedama.node.regtest.rpc.Json;
@@ -32,9 +33,11 @@ import io.otedama.stratum.transport.EventLoops;
 import io.otedama.stratum.transport.LoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -54,6 +57,7 @@ public final class MockNode implements AutoCloseable {
     private static final int BACKLOG = 1_024;
     private static final int READ_BYTES = 64 << 10;
     private static final int MAX_SUBMISSIONS = 1_024;
+    private static final int TEMPLATE_CACHE_SECONDS = 5; // That of Bitcoin Core.
     private static final long SUBMISSION_TIMEOUT_SECONDS = 60;
 
     private final ExecutorService threads = Executors.newCachedThreadPool(Threads.named("mock-node"));
@@ -62,6 +66,7 @@ public final class MockNode implements AutoCloseable {
     private final UncheckedChain chain;
     private final MockCalls calls;
     private final int port;
+    private final List<BlockPublisher> publishers = new CopyOnWriteArrayList<>();
 
     /** A received {@code submitblock} call. */
     public record Submission(long firstByteNs, long lastByteNs, int blockBytes) {}
@@ -95,6 +100,28 @@ public final class MockNode implements AutoCloseable {
             eventLoops.scheduleAtFixedRate(
                     () -> threads.execute(chain::newBlock), intervalNs, intervalNs, TimeUnit.NANOSECONDS);
         }
+    }
+
+    /** Makes this many new transactions a second enter the template from now on. */
+    public void admitTransactions(int perSecond) {
+        eventLoops.scheduleAtFixedRate(
+                () -> threads.execute(() -> chain.admitTransactions(perSecond * TEMPLATE_CACHE_SECONDS)),
+                TEMPLATE_CACHE_SECONDS,
+                TEMPLATE_CACHE_SECONDS,
+                TimeUnit.SECONDS);
+    }
+
+    /**
+     * Announces new blocks over ZMQ from now on.
+     *
+     * @return the URL to subscribe to
+     */
+    public String publishBlocks(InetSocketAddress listen) throws IOException {
+        LoopbackAddress.require(listen, "a mock node listens on loopback only, not on " + listen);
+        BlockPublisher publisher = new BlockPublisher(listen);
+        publishers.add(publisher);
+        chain.onNewTip(publisher::publish);
+        return publisher.url();
     }
 
     /** Returns the bound port. */
@@ -132,6 +159,7 @@ public final class MockNode implements AutoCloseable {
     public void close() {
         eventLoops.shutdownAndWait(EventLoops.CLOSE_SECONDS);
         threads.shutdownNow();
+        publishers.forEach(BlockPublisher::close);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.otedama.bench.node;
 
 import io.otedama.bench.run.LoopbackAddress;
+import io.otedama.bench.run.ResultOutput;
 import io.otedama.bench.run.ServingCommand;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
@@ -16,8 +17,13 @@ import picocli.CommandLine.Option;
         name = "mock-node",
         description = "A mock Bitcoin Core on loopback, from which any pool can fetch block templates. Accepts"
                 + " every block.",
-        footer = {"", "Prints 'mock-node: listening on HOST:PORT'. Stops on SIGINT and SIGTERM."})
+        footer = {
+            "",
+            "Prints 'mock-node: listening on HOST:PORT', after 'mock-node: zmq at URL' with --zmq. Stops on SIGINT and SIGTERM."
+        })
 public final class MockNodeCommand extends ServingCommand {
+    private static final int MAX_ARRIVALS_PER_SECOND = 1_000;
+
     /** The chains that the mock node can simulate. */
     enum Chain {
         MAIN,
@@ -37,6 +43,19 @@ public final class MockNodeCommand extends ServingCommand {
 
     @Option(names = "--transactions", description = "transactions per template, 0 to 5000")
     private int transactions = 2000;
+
+    @Option(
+            names = "--arrivals",
+            paramLabel = "PER_SECOND",
+            description = "new transactions that enter the template, 0 to 1000; 0: it changes only with a new block")
+    private int arrivalsPerSecond = 0;
+
+    @Option(
+            names = "--zmq",
+            paramLabel = "HOST:PORT",
+            converter = LoopbackAddress.class,
+            description = "loopback address on which to announce new blocks over ZMQ; port 0 picks a free one")
+    private @Nullable InetSocketAddress zmq;
 
     @Option(
             names = "--block-every",
@@ -68,7 +87,15 @@ public final class MockNodeCommand extends ServingCommand {
         Duration blockEvery = Duration.ofNanos(Math.round(blockEverySeconds * 1e9));
         MockNodeConfig config =
                 new MockNodeConfig(listen, network, transactions, blockEvery, compactTarget(), acceptBlocks, seed, 0);
-        return listen.getHostString() + ":" + new MockNode(config).port();
+        ResultOutput.requireRange("--arrivals", arrivalsPerSecond, 0, MAX_ARRIVALS_PER_SECOND);
+        MockNode node = new MockNode(config);
+        if (arrivalsPerSecond > 0) {
+            node.admitTransactions(arrivalsPerSecond);
+        }
+        if (zmq != null) {
+            announce("zmq at " + node.publishBlocks(zmq));
+        }
+        return listen.getHostString() + ":" + node.port();
     }
 
     private int compactTarget() {

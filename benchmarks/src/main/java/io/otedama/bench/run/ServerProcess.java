@@ -1,5 +1,6 @@
 package io.otedama.bench.run;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -7,11 +8,15 @@ import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +34,8 @@ public record ServerProcess(List<Long> pids) {
     private static final int FIRST_TIME_FIELD = 11;
 
     private static final int LAST_TIME_FIELD = 14;
+
+    private static final Pattern SLEEPS = Pattern.compile("(?m)^voluntary_ctxt_switches:\\s*(\\d+)");
 
     /** Returns whether the process's CPU time can be read. */
     public static boolean exists(long pid) {
@@ -76,6 +83,24 @@ public record ServerProcess(List<Long> pids) {
     /** Returns the sum of each process's peak resident memory, in bytes. */
     public long peakResidentBytes() {
         return processTree().stream().mapToLong(Machine::peakResidentBytes).sum();
+    }
+
+    /** Returns how often each thread of the processes has gone to sleep, by its directory in {@code /proc}. */
+    public Map<Path, Long> sleepsByThread() {
+        Map<Path, Long> sleeps = new HashMap<>();
+        for (long pid : processTree()) {
+            File[] threads = new File("/proc/" + pid + "/task").listFiles();
+            for (File thread : threads == null ? new File[0] : threads) {
+                try {
+                    Matcher count =
+                            SLEEPS.matcher(Files.readString(thread.toPath().resolve("status")));
+                    sleeps.put(thread.toPath(), count.find() ? Long.parseLong(count.group(1)) : 0);
+                } catch (IOException ignored) {
+                    // The thread has just ended.
+                }
+            }
+        }
+        return sleeps;
     }
 
     /**

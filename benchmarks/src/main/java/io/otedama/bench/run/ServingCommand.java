@@ -23,11 +23,17 @@ public abstract class ServingCommand implements Callable<Integer> {
      */
     protected abstract String start() throws IOException;
 
+    /** Prints a line of the form {@code COMMAND: TEXT}. */
+    protected final void announce(String text) {
+        CommandLine line = Objects.requireNonNull(spec).commandLine();
+        line.getOut().println(line.getCommandName() + ": " + text);
+    }
+
     @Override
     public final Integer call() throws IOException, InterruptedException {
         CommandLine line = Objects.requireNonNull(spec).commandLine();
         try {
-            line.getOut().println(line.getCommandName() + ": listening on " + start());
+            announce("listening on " + start());
         } catch (IllegalArgumentException e) {
             throw new ParameterException(line, e.getMessage(), e);
         }

@@ -59,20 +59,16 @@ record ComponentRow(String description, String suite, String method, String base
     }
 
     String figure(Result jmh) {
-        return time(micros(jmh, method));
+        return time(micros(jmh, method).value());
     }
 
     String comparison(Result jmh) {
-        double reference = micros(jmh, baseline);
-        return String.format(
-                Locale.ROOT,
-                "%.2f × the time of %s (%s)",
-                micros(jmh, method) / reference,
-                baselineName,
-                time(reference));
+        Score reference = micros(jmh, baseline);
+        return micros(jmh, method).dividedBy(reference).times() + " the time of " + baselineName + " ("
+                + time(reference.value()) + ")";
     }
 
-    private double micros(Result jmh, String name) {
+    private Score micros(Result jmh, String name) {
         return jmh.score(suite + "Benchmark." + name, PARAMETERS);
     }
 

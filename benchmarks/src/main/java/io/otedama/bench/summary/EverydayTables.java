@@ -21,7 +21,8 @@ final class EverydayTables {
                 .flatMap(load -> Stream.of(
                         loadRow(results, load + "-small", "Otedama, `size: small`"),
                         loadRow(results, load + "-standard", "Otedama"),
-                        loadRow(results, load + "-ckpool", "ckpool")))
+                        loadRow(results, load + "-ckpool", "ckpool"),
+                        loadRow(results, load + "-gopool", "goPool")))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining());
         return table(

@@ -17,7 +17,13 @@ final class RegressionTable {
     private record Row(String run, String description, ToDoubleFunction<Result> figure) {}
 
     private static final List<Row> ROWS = List.of(
+            new Row("rest", "at rest, `size: small`: CPU time, ms a minute", ifMeasured("serverCpuMillisPerMinute")),
+            new Row("rest", "its wake-ups a second", ifMeasured("serverWakeUpsPerSecond")),
+            new Row("rest", "its threads", ifMeasured("serverThreads")),
+            new Row("rest", "its resident memory, MiB", RegressionTable::residentMiB),
             new Row("home", "20 miners, `size: small`: CPU time per share, µs", Summary::cpu),
+            new Row("home", "its wake-ups a second", ifMeasured("serverWakeUpsPerSecond")),
+            new Row("home", "its threads", ifMeasured("serverThreads")),
             new Row("home", "its resident memory, MiB", RegressionTable::residentMiB),
             new Row("paying", "500 miners, `pplns`: CPU time per share, µs", Summary::cpu),
             new Row("paying", "its resident memory, MiB", RegressionTable::residentMiB),
@@ -60,11 +66,15 @@ final class RegressionTable {
     }
 
     private static double[] rounds(Results results, Row row, String build) {
-        return results.names().stream()
-                .filter(name -> name.startsWith("previous-" + row.run() + "-" + build + "-"))
-                .flatMap(name -> results.find(name).stream())
+        return results.startingWith("previous-" + row.run() + "-" + build + "-").stream()
                 .mapToDouble(row.figure())
+                .filter(figure -> !Double.isNaN(figure))
                 .toArray();
+    }
+
+    /** Gives NaN for a result of a load generator that did not report this number. */
+    private static ToDoubleFunction<Result> ifMeasured(String path) {
+        return result -> result.hasNumber(path) ? result.number(path) : Double.NaN;
     }
 
     private static String listed(double[] rounds) {

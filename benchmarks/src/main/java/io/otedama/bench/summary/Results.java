@@ -26,6 +26,10 @@ record Results(Path directory) {
             return required(json.at("/numbers/" + path), path);
         }
 
+        boolean hasNumber(String path) {
+            return json.at("/numbers/" + path).isNumber();
+        }
+
         /** Returns a number divided by 1,000: for example milliseconds where the file has microseconds. */
         double thousands(String path) {
             return number(path) / 1e3;
@@ -45,14 +49,16 @@ record Results(Path directory) {
          * @param benchmark the end of the benchmark's name
          * @param parameters the values that must match, for those parameters that the benchmark has
          */
-        double score(String benchmark, Map<String, String> parameters) {
+        Score score(String benchmark, Map<String, String> parameters) {
             for (JsonNode result : json) {
                 boolean matches = parameters.entrySet().stream()
                         .allMatch(p -> result.at("/params/" + p.getKey())
                                 .asText(p.getValue())
                                 .equals(p.getValue()));
                 if (matches && result.path("benchmark").asText().endsWith("." + benchmark)) {
-                    return required(result.at("/primaryMetric/score"), benchmark);
+                    return new Score(
+                            required(result.at("/primaryMetric/score"), benchmark),
+                            result.at("/primaryMetric/scoreError").asDouble(Double.NaN));
                 }
             }
             throw new IllegalStateException(file + " has no " + benchmark + " with " + parameters);
@@ -112,6 +118,14 @@ record Results(Path directory) {
     /** Returns a result; empty if it is missing or its run failed. */
     Optional<Result> find(String name) {
         return Optional.of(name).filter(names()::contains).map(this::get).filter(result -> !result.json.has("failed"));
+    }
+
+    /** Returns the results whose names start with this, without those whose runs failed. */
+    List<Result> startingWith(String prefix) {
+        return names().stream()
+                .filter(name -> name.startsWith(prefix))
+                .flatMap(name -> find(name).stream())
+                .toList();
     }
 
     /**

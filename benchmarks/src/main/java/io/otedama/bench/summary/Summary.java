@@ -43,8 +43,6 @@ final class Summary {
         withResult("split", this::split);
         withResult("restart", this::restart);
         withResult("restart-miners", this::restartUnderMiners);
-        ckpoolRows();
-        withResult("memory-busy-otedama", this::memory);
         withResults("backup-with", "backup-without", this::backup);
         return text.toString();
     }
@@ -103,33 +101,34 @@ final class Summary {
     }
 
     private void microbenchmarkRows(Result jmh) {
-        double check = jmh.score("ShareCheckBenchmark.check", Map.of());
-        double digest = jmh.score("ShareCheckBenchmark.baselineJdk", Map.of());
-        String comparison = format("%.2f × a bare `MessageDigest` loop over the same bytes", check / digest);
-        row("jmh", "share validation on one core", format("%.0f,000/s", check), comparison);
-        double scrypt = jmh.score("ScryptBenchmark.header", Map.of());
-        double bouncyCastle = jmh.score("ScryptBenchmark.baselineBouncyCastle", Map.of());
-        comparison = format("%.2f × BouncyCastle (%,.0f/s)", scrypt / bouncyCastle, bouncyCastle);
-        row("jmh", "scrypt hashes on one core, one header at a time", format("%,.0f/s", scrypt), comparison);
+        Score check = jmh.score("ShareCheckBenchmark.check", Map.of());
+        Score digest = jmh.score("ShareCheckBenchmark.baselineJdk", Map.of());
+        String comparison = check.dividedBy(digest).times() + " a bare `MessageDigest` loop over the same bytes";
+        row("jmh", "share validation on one core", format("%.0f,000/s", check.value()), comparison);
+        Score scrypt = jmh.score("ScryptBenchmark.header", Map.of());
+        Score bouncyCastle = jmh.score("ScryptBenchmark.baselineBouncyCastle", Map.of());
+        comparison = format(
+                "%s BouncyCastle (%,.0f/s)", scrypt.dividedBy(bouncyCastle).times(), bouncyCastle.value());
+        row("jmh", "scrypt hashes on one core, one header at a time", format("%,.0f/s", scrypt.value()), comparison);
         withResult("scrypt-c", inC -> {
-            double batched = jmh.score("ScryptBenchmark.together", Map.of());
-            double c = inC.number("hashesPerSecond");
-            String comparisons =
-                    format("%.1f × one at a time, %.2f × a C loop (%,.0f/s)", batched / scrypt, batched / c, c);
-            row("jmh", "the same, several headers at once", format("%,.0f/s", batched), comparisons);
+            Score batched = jmh.score("ScryptBenchmark.together", Map.of());
+            Score c = new Score(inC.number("hashesPerSecond"), 0);
+            String comparisons = format(
+                    "%s one at a time, %s a C loop (%,.0f/s)",
+                    batched.dividedBy(scrypt).times(), batched.dividedBy(c).times(), c.value());
+            row("jmh", "the same, several headers at once", format("%,.0f/s", batched.value()), comparisons);
         });
         otherAlgorithms(jmh);
         for (String waitMode : List.of("BLOCKING", "YIELDING")) {
             Map<String, String> parameters = Map.of("waitMode", waitMode, "producers", "2", "journal", "MEMORY");
-            double ours = jmh.score("PipelineBenchmark.shares", parameters);
-            double empty = jmh.score("PipelineBenchmark.baselineEmpty", parameters);
+            Score ours = jmh.score("PipelineBenchmark.shares", parameters);
+            Score empty = jmh.score("PipelineBenchmark.baselineEmpty", parameters);
             String description = "shares through the pipeline alone, journal in memory, 2 producers, ";
-            comparison = format("%.2f × an empty Disruptor of the same shape", ours / empty);
             row(
                     "jmh",
                     description + waitMode.toLowerCase(Locale.ROOT),
-                    format("%.2f million/s", ours / 1e3),
-                    comparison);
+                    format("%.2f million/s", ours.value() / 1e3),
+                    ours.dividedBy(empty).times() + " an empty Disruptor of the same shape");
         }
     }
 
@@ -142,17 +141,23 @@ final class Summary {
     private void otherAlgorithms(Result jmh) {
         String rates = Stream.of("sha256d", "skein", "qubit", "x11", "odo")
                 .map(name -> format(
-                        "%s %,.0f/s", name, 1e3 * jmh.score("ProofOfWorkBenchmark.header", Map.of("algorithm", name))))
+                        "%s %,.0f/s",
+                        name,
+                        1e3
+                                * jmh.score("ProofOfWorkBenchmark.header", Map.of("algorithm", name))
+                                        .value()))
                 .collect(Collectors.joining(", "));
         row("jmh", "hashes of the other algorithms on one core", rates, "");
         if (jmh.hasScore("RandomXBenchmark.verify")) {
-            double verified = jmh.score("RandomXBenchmark.verify", Map.of());
-            double library = jmh.score("RandomXBenchmark.baselineLibrary", Map.of());
-            String comparison = format("%.2f × a bare loop over `librandomx` (%.1f/s)", verified / library, library);
+            Score verified = jmh.score("RandomXBenchmark.verify", Map.of());
+            Score library = jmh.score("RandomXBenchmark.baselineLibrary", Map.of());
+            String comparison = format(
+                    "%s a bare loop over `librandomx` (%.1f/s)",
+                    verified.dividedBy(library).times(), library.value());
             row(
                     "jmh",
                     "Monero shares verified on one core, RandomX in light mode",
-                    format("%.1f/s", verified),
+                    format("%.1f/s", verified.value()),
                     comparison);
         }
     }
@@ -257,59 +262,9 @@ final class Summary {
         row("cases", description, seconds(result, "signalToFirstShareMillis"), reconnected + refused + bare);
     }
 
-    private void ckpoolRows() {
-        for (int depth : DEPTHS) {
-            String load = ", 50 connections, " + depth + " in flight";
-            compareWithCkpool("50x" + depth, result -> "CPU time per accepted share" + load, Summary::micros);
-            compareWithCkpool(
-                    "50x" + depth,
-                    result -> "peak throughput in shares per second" + load,
-                    result -> format("%,.0f", perSecond(result)));
-        }
-        compareWithCkpool("paced", result -> format(CPU, connections(result)) + rate(result), Summary::micros);
-        compareWithCkpool(
-                "paced",
-                result -> format("response time, %,.0f connections, %s", connections(result), rate(result)),
-                Summary::medianAndP99);
-        compareWithCkpool(
-                "tip",
-                result -> format(
-                        "from a new tip until the last of %,.0f miners has work, %.0f blocks",
-                        connections(result), result.number("tipToLastMinerMicros/count")),
-                Summary::tip);
-    }
-
-    private void compareWithCkpool(String run, Function<Result, String> description, Function<Result, String> figure) {
-        withResults(
-                "ckpool-" + run + "-otedama",
-                "ckpool-" + run + "-ckpool",
-                (ours, theirs) ->
-                        row("ckpool", description.apply(ours), figure.apply(ours), "ckpool " + figure.apply(theirs)));
-    }
-
-    private static String medianAndP99(Result result) {
-        String latency = "load/latencyMicros/";
-        return format("p50 %.2f ms, p99 %.1f ms", result.thousands(latency + "p50"), result.thousands(latency + "p99"));
-    }
-
-    private void memory(Result ours) {
-        String description =
-                format("resident memory with %,.0f miners and %s, after two minutes", connections(ours), rate(ours));
-        String comparison = results.find("memory-busy-ckpool")
-                .map(theirs -> "ckpool " + resident(theirs))
-                .orElse("");
-        row("memory", description, resident(ours), comparison);
-    }
-
     private void backup(Result with, Result without) {
         String description = format(CPU, connections(with)) + rate(with) + ", with a continuous backup";
         row("backup", description, micros(with), "without one " + micros(without));
-    }
-
-    private static String resident(Result result) {
-        return format(
-                "%.0f MiB, peak %.0f MiB",
-                result.number("serverResidentBytes") / (1 << 20), result.number("serverPeakResidentBytes") / (1 << 20));
     }
 
     static String seconds(Result result, String millis) {
@@ -332,7 +287,7 @@ final class Summary {
                 "p99 %.1f ms, p99.9 %.1f ms", result.thousands(latency + "p99"), result.thousands(latency + "p999"));
     }
 
-    private static String rate(Result result) {
+    static String rate(Result result) {
         return format("%,.0f shares a second", Double.parseDouble(result.text("parameters/rate")));
     }
 
@@ -344,7 +299,7 @@ final class Summary {
         return result.number("load/serverCpuMicrosPerShare");
     }
 
-    private static double perSecond(Result result) {
+    static double perSecond(Result result) {
         return result.number("load/acceptedPerSecond");
     }
 

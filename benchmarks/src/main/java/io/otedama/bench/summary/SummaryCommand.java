@@ -30,6 +30,7 @@ public final class SummaryCommand implements Callable<Integer> {
                         out.println(Tables.power(it) + "\n" + Tables.honest(it) + "\n\n" + Tables.falseAlarms(it)));
         out.print(results.origins());
         EverydayTables.loads(results).ifPresent(out::println);
+        PeerTable.of(results).ifPresent(out::println);
         EverydayTables.starts(results).ifPresent(out::println);
         out.println(new Summary(results).markdown());
         results.find("bandwidth").map(Tables::bandwidth).ifPresent(out::println);

@@ -50,6 +50,8 @@ class TipCommandIT {
         }
         JsonNode numbers = new ObjectMapper().readTree(file.toFile()).path("numbers");
         assertThat(numbers.path("tipToLastMinerMicros").path("count").asInt()).isGreaterThanOrEqualTo(3);
+        JsonNode withTransactions = numbers.path("tipToLastMinerWithTransactionsMicros");
+        assertThat(withTransactions.path("count").asInt()).isPositive();
         assertThat(numbers.has("otherProcessesCores")).isTrue();
     }
 }

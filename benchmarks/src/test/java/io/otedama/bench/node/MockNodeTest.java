@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.bench.run.LoopbackAddress;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.node.rpc.CoinRpc;
@@ -26,12 +27,16 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.zeromq.SocketType;
+import org.zeromq.ZContext;
+import org.zeromq.ZMQ;
 
 class MockNodeTest {
     private static final List<String> RULES = List.of("segwit");
@@ -70,6 +75,46 @@ class MockNodeTest {
             long fees =
                     template.transactions().stream().mapToLong(tx -> tx.fee()).sum();
             assertThat(template.coinbaseValue()).isEqualTo(312_500_000L + fees);
+        }
+    }
+
+    @Test
+    void arrivalsChangeAPartOfTheTemplateAndKeepItValid() throws Exception {
+        try (Fixture fixture = Fixture.of(500)) {
+            BlockTemplate before = fixture.rpc().template(RULES).template();
+            fixture.node().chain().admitTransactions(50);
+            BlockTemplate after = fixture.rpc().template(RULES).template();
+
+            List<Hash256> known =
+                    before.transactions().stream().map(tx -> tx.txid()).toList();
+            assertThat(after.previousBlock()).isEqualTo(before.previousBlock());
+            assertThat(after.transactions())
+                    .hasSize(500)
+                    .filteredOn(tx -> !known.contains(tx.txid()))
+                    .hasSizeBetween(40, 50);
+            assertThat(after.coinbaseValue()).isEqualTo(312_500_000L + after.fees());
+        }
+    }
+
+    @Test
+    void announcesNewBlocksOverZmq() throws Exception {
+        try (Fixture fixture = Fixture.of(0);
+                ZContext context = new ZContext()) {
+            ZMQ.Socket subscriber = context.createSocket(SocketType.SUB);
+            subscriber.setHandshakeIvl(2_000); // The library sometimes stalls in a handshake, and then repeats it.
+            subscriber.setReceiveTimeOut(100);
+            subscriber.subscribe("hashblock");
+            subscriber.connect(fixture.node().publishBlocks(LoopbackAddress.ANY_PORT));
+
+            List<String> blocks = new ArrayList<>();
+            do { // The publisher drops what it sends before the subscription has arrived.
+                fixture.node().chain().newBlock();
+                blocks.add(fixture.rpc().bestBlock().toString());
+            } while (subscriber.recv() == null && blocks.size() < 3_000);
+
+            assertThat(subscriber.hasReceiveMore()).isTrue();
+            assertThat(Hex.encode(subscriber.recv())).isIn(blocks);
+            assertThat(subscriber.recv()).as("the sequence number").hasSize(Integer.BYTES);
         }
     }
 

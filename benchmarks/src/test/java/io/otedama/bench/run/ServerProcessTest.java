@@ -24,6 +24,7 @@ class ServerProcessTest {
                 ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
         assertThat(self.cpuNs()).isGreaterThanOrEqualTo(spent / 2);
         assertThat(self.residentBytes()).isGreaterThan(10L << 20);
+        assertThat(self.sleepsByThread().values()).hasSizeGreaterThan(5).anyMatch(sleeps -> sleeps > 0);
     }
 
     @Test

@@ -37,6 +37,7 @@ class PublishedResultsTest {
         assertThat(pages)
                 .as("run: java -jar benchmarks/target/otedama-bench.jar summary benchmarks/results")
                 .contains(EverydayTables.loads(results).orElseThrow())
+                .contains(PeerTable.of(results).orElseThrow())
                 .contains(EverydayTables.starts(results).orElseThrow())
                 .contains(Tables.bandwidth(results.get("bandwidth")))
                 .contains(Tables.upstream(results.get("upstream")))

@@ -95,16 +95,37 @@ class SummaryTest {
     }
 
     @Test
-    void theMemoryRowHasCkpoolOnlyIfItWasMeasured() throws IOException {
-        String result = """
-                {"parameters": {"connections": 20, "rate": "4", "seconds": 50},
-                 "numbers": {"serverResidentBytes": %d, "serverPeakResidentBytes": %d}}""";
+    void peerTableHasAColumnForEachMeasuredPoolAndTheRangeOfItsRounds() throws IOException {
+        assertThat(PeerTable.of(results())).isEmpty();
+        String load = """
+                {"numbers": {"load": {"serverCpuMicrosPerShare": 25, "acceptedPerSecond": %d}}}""";
+        Files.writeString(directory.resolve("peers-50x1-otedama-1.json"), load.formatted(41_000));
+        Files.writeString(directory.resolve("peers-50x1-otedama-2.json"), load.formatted(30_000));
+        Files.writeString(directory.resolve("peers-50x1-otedama-3.json"), load.formatted(40_000));
+        Files.writeString(directory.resolve("peers-50x1-gopool-1.json"), load.formatted(45_000));
+        Files.writeString(directory.resolve("peers-50x1-ckpool-1.json"), "{\"failed\": \"no server\"}");
 
-        Files.writeString(directory.resolve("memory-busy-otedama.json"), result.formatted(100 << 20, 110 << 20));
-        assertThat(new Summary(results()).markdown()).contains("20 miners", "| 100 MiB, peak 110 MiB |  | `memory` |");
+        assertThat(PeerTable.of(results()).orElseThrow())
+                .hasLineCount(4)
+                .startsWith("| measurement | Otedama | goPool |\n|---|---:|---:|\n")
+                .contains("1 in flight | 40,000 (30,000 to 41,000) | 45,000 |\n");
+    }
 
-        Files.writeString(directory.resolve("memory-busy-ckpool.json"), result.formatted(90 << 20, 95 << 20));
-        assertThat(new Summary(results()).markdown()).contains("| ckpool 90 MiB, peak 95 MiB | `memory` |");
+    @Test
+    void peerTableShowsTheFirstWorkAndTheFirstWorkWithTransactions() throws IOException {
+        Files.writeString(directory.resolve("peers-tip-otedama.json"), """
+                {"parameters": {"connections": 500}, "numbers": {"tipToLastMinerMicros": {"p50": 20000, "p99": 30000},
+                 "tipToLastMinerWithTransactionsMicros": {"p50": 90000, "p99": 120000}}}""");
+
+        assertThat(PeerTable.of(results()).orElseThrow())
+                .contains("500 miners has work, median and p99 | 20 and 30 ms |", "transactions | 90 and 120 ms |");
+    }
+
+    @Test
+    void ratioOfTwoScoresShowsTheErrorOfBoth() {
+        assertThat(new Score(200, 6).dividedBy(new Score(100, 4)).times()).isEqualTo("2.00 ± 0.10 ×");
+        assertThat(new Score(200, Double.NaN).dividedBy(new Score(100, 4)).times())
+                .isEqualTo("2.00 ×");
     }
 
     @Test

@@ -29,21 +29,8 @@ final class SyntheticPayments {
         this.scriptBytes = scriptBytes;
     }
 
-    /**
-     * Generates {@code count} payments.
-     *
-     * @param seed the same seed gives the same payments
-     */
-    static List<MempoolEntry> generate(long seed, int count, int scriptBytes) {
-        SyntheticPayments payments = new SyntheticPayments(new SplittableRandom(seed), scriptBytes);
-        List<MempoolEntry> generated = new ArrayList<>(count);
-        while (generated.size() < count) {
-            generated.add(payments.next(generated));
-        }
-        return generated;
-    }
-
-    private MempoolEntry next(List<MempoolEntry> earlier) {
+    /** Generates a payment, which may spend an output of one of the earlier ones. */
+    MempoolEntry next(List<MempoolEntry> earlier) {
         boolean chained = !earlier.isEmpty() && random.nextInt(CHAINED_ONE_IN) == 0;
         OutPoint first = chained
                 ? new OutPoint(earlier.get(random.nextInt(earlier.size())).txid(), 0)

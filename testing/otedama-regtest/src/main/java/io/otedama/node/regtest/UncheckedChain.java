@@ -15,10 +15,12 @@ import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcMethod;
 import io.otedama.node.regtest.rpc.RpcMethods;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,9 @@ public final class UncheckedChain {
 
     /** Delays preparing the next template, because the pool under test needs the CPU right after a new block. */
     private static final long PREPARE_AFTER_MILLIS = 500;
+
+    /** Bitcoin Core ends a template's long poll after this time if the mempool has changed. */
+    private static final Duration LONG_POLL_FOR_TRANSACTIONS = Duration.ofMinutes(1);
 
     private static final List<String> UNMODIFIED_METHODS = List.of(
             "getbestblockhash",
@@ -69,9 +74,49 @@ public final class UncheckedChain {
     private final int scriptBytes;
 
     /** Guarded by the chain's lock. */
-    private ObjectNode template = Json.object();
+    private Template template;
 
-    private volatile FutureTask<ObjectNode> nextTemplate;
+    private volatile FutureTask<Template> nextTemplate;
+
+    /** The contents of the block at one height, whose parent need not be known yet. Not thread-safe. */
+    private final class Template {
+        private final int height;
+        private final SyntheticMempool mempool;
+        private ObjectNode json;
+        private long renderedSequence;
+        private long minTime;
+
+        Template(int height) {
+            this.height = height;
+            this.mempool = new SyntheticMempool(seed * 31 + height, transactionCount, scriptBytes);
+            this.json = render();
+        }
+
+        /** Serialises the transactions once for all responses. */
+        private ObjectNode render() {
+            ObjectNode plan =
+                    new BlockPlan(chain.consensus(), Hash256.ZERO, height, mempool.selected(), 0, 0, 0).toJson();
+            byte[] rendered = Json.write(plan.path("transactions"));
+            return plan.putRawValue("transactions", new RawValue(new String(rendered, StandardCharsets.US_ASCII)));
+        }
+
+        String longPollId(Hash256 parent) {
+            return parent.toString() + mempool.sequence();
+        }
+
+        ObjectNode response(ChainState state) {
+            if (renderedSequence != mempool.sequence()) {
+                json = render();
+                renderedSequence = mempool.sequence();
+            }
+            Hash256 parent = state.tip().hash();
+            return json.deepCopy()
+                    .put("previousblockhash", parent.toString())
+                    .put("longpollid", longPollId(parent))
+                    .put("mintime", minTime)
+                    .put("curtime", state.nowSeconds());
+        }
+    }
 
     /**
      * Creates the chain.
@@ -91,6 +136,7 @@ public final class UncheckedChain {
         this.transactionCount = transactionCount;
         this.scriptBytes = scriptBytes;
         this.nextTemplate = prepare((network.test() ? TEST_HEIGHT : MAIN_HEIGHT) + 1);
+        this.template = preparedTemplate();
         newBlock();
     }
 
@@ -133,6 +179,18 @@ public final class UncheckedChain {
         });
     }
 
+    /** Simulates the arrival of transactions, each of which pushes another one out of the template. */
+    public void admitTransactions(int count) {
+        synchronized (chain.state()) {
+            template.mempool.admit(count);
+        }
+    }
+
+    /** Calls the listener with the hash of every new tip. */
+    public void onNewTip(Consumer<Hash256> listener) {
+        chain.addListener((block, height) -> listener.accept(block.hash()));
+    }
+
     /** Waits until the next template is built, so that building it does not disturb a measurement. */
     public void awaitPrepared() {
         preparedTemplate();
@@ -142,11 +200,14 @@ public final class UncheckedChain {
         if (request.path("mode").asText().equals("proposal")) {
             return null; // Every proposal is accepted.
         }
+        String longPollId = request.path("longpollid").asText();
         Hash256 tip = chain.tip().hash();
-        if (request.path("longpollid").asText().startsWith(tip.toString())) {
-            chain.awaitTipChange(tip, MiningCalls.FOREVER);
+        boolean waits = longPollId.startsWith(tip.toString());
+        while (waits) {
+            waits = !chain.awaitTipChange(tip, LONG_POLL_FOR_TRANSACTIONS)
+                    && longPollId.equals(chain.locked(s -> template.longPollId(tip)));
         }
-        return chain.locked(s -> template.deepCopy().put("curtime", s.nowSeconds()));
+        return chain.locked(s -> template.response(s));
     }
 
     private void submit(byte[] block, boolean accept) {
@@ -162,11 +223,11 @@ public final class UncheckedChain {
     }
 
     private int nextHeight() {
-        return preparedTemplate().path("height").intValue() - 1;
+        return preparedTemplate().height - 1;
     }
 
     /** Advances the tip and returns the new template. Waits if blocks arrive faster than templates are built. */
-    private ObjectNode advance(ChainState state, Hash256 hash) {
+    private Template advance(ChainState state, Hash256 hash) {
         int height = nextHeight();
         long time = state.nowSeconds() - AGE_SECONDS - 1;
         Hash256 parent = state.tip().height() == 0 ? Hash256.ZERO : state.tip().hash();
@@ -176,29 +237,19 @@ public final class UncheckedChain {
         state.tree().appendUnchecked(new RegtestBlock(empty.header(), hash, empty.transactions()), height);
         template = preparedTemplate();
         nextTemplate = prepare(height + 2);
-        template.put("previousblockhash", hash.toString());
-        template.put("longpollid", hash.toString() + height);
-        return template.put("mintime", time + 1);
+        template.minTime = time + 1;
+        return template;
     }
 
     /** Returns the next template, building it on this thread unless another has already started. */
-    private ObjectNode preparedTemplate() {
-        FutureTask<ObjectNode> task = nextTemplate;
+    private Template preparedTemplate() {
+        FutureTask<Template> task = nextTemplate;
         task.run();
         return FutureResults.await(task, Long.MAX_VALUE, "no template");
     }
 
-    /**
-     * Schedules building the template for a height whose parent is not known yet. Its transactions are serialised once
-     * for all responses.
-     */
-    private FutureTask<ObjectNode> prepare(int height) {
-        FutureTask<ObjectNode> task = new FutureTask<>(() -> {
-            List<MempoolEntry> payments = SyntheticPayments.generate(seed * 31 + height, transactionCount, scriptBytes);
-            ObjectNode json = new BlockPlan(chain.consensus(), Hash256.ZERO, height, payments, 0, 0, 0).toJson();
-            byte[] rendered = Json.write(json.path("transactions"));
-            return json.putRawValue("transactions", new RawValue(new String(rendered, StandardCharsets.US_ASCII)));
-        });
+    private FutureTask<Template> prepare(int height) {
+        FutureTask<Template> task = new FutureTask<>(() -> new Template(height));
         Timeouts.after(PREPARE_AFTER_MILLIS)
                 .execute(() -> ForkJoinPool.commonPool().execute(task));
         return task;
