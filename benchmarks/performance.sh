@@ -242,8 +242,8 @@ disable_connect_rate_limits = true
 TOML
   start_until 's/.*zmq watcher healthy.*/ready/p' gopool env --chdir="$work/gopool" "$GOPOOL" -allow-rpc-creds -stdout
   server=127.0.0.1:3333
-  # It pays the address in the login, and delays a miner's first job unless the miner suggests a difficulty.
-  miners=(--user "$address.rig{n}" --difficulty 0.0000000002)
+  # It pays the address in the login, and delays a miner's first job unless the login asks for a difficulty.
+  miners=(--user "$address.rig{n}" --password d=0.0000000002)
 }
 
 seconds() { if $quick; then echo 1; else echo "$1"; fi; }
