@@ -13,9 +13,14 @@ public final class RenewedClient<T> implements AutoCloseable {
     private final Consumer<T> closer;
 
     // Guarded by this.
-    private T client;
-    private boolean isBroken;
+    private Instance current;
     private boolean isClosed;
+
+    private final class Instance {
+        private final T client = opener.get();
+        private int calls;
+        private boolean isBroken;
+    }
 
     /** One use of the client. */
     @FunctionalInterface
@@ -23,42 +28,46 @@ public final class RenewedClient<T> implements AutoCloseable {
         R with(T client) throws IOException;
     }
 
-    /** @param closer must not block */
+    /** @param closer must be idempotent, and must not block */
     public RenewedClient(Supplier<T> opener, Consumer<T> closer) {
         this.opener = opener;
         this.closer = closer;
-        this.client = opener.get();
+        this.current = new Instance();
     }
 
     /** Makes a call. After {@link #close}, it gets the closed client. */
     public <R> R call(Call<T, R> call) throws IOException {
-        T used = current();
+        Instance used = acquire();
+        boolean hasError = false;
         try {
-            return call.with(used);
+            return call.with(used.client);
         } catch (Error e) {
-            markBroken(used);
+            hasError = true;
             throw e;
+        } finally {
+            release(used, hasError);
         }
     }
 
-    /** Returns the client for a use that cannot break it. */
-    public synchronized T current() {
-        if (isBroken && !isClosed) {
-            closer.accept(client);
-            client = opener.get();
-            isBroken = false;
+    private synchronized Instance acquire() {
+        if (current.isBroken && !isClosed) {
+            current = new Instance();
         }
-        return client;
+        current.calls++;
+        return current;
     }
 
-    /** Allocates nothing, because the heap may still be full. */
-    private synchronized void markBroken(T used) {
-        isBroken |= used.equals(client);
+    /** The error may have left the client intact, so its other calls may finish. */
+    private synchronized void release(Instance used, boolean hasError) {
+        used.isBroken |= hasError;
+        if (--used.calls == 0 && used.isBroken) {
+            closer.accept(used.client);
+        }
     }
 
     @Override
     public synchronized void close() {
         isClosed = true;
-        closer.accept(client);
+        closer.accept(current.client);
     }
 }

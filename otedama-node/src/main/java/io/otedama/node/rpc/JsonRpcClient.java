@@ -292,7 +292,11 @@ public final class JsonRpcClient implements AutoCloseable {
         try {
             return exchange(call, authorization, body);
         } catch (NoHttpResponseException e) {
-            call.connections.current().closeIdle(); // The other connections have been idle even longer.
+            // The other connections have been idle even longer.
+            var unused = call.connections.call(pool -> {
+                pool.closeIdle();
+                return pool;
+            });
             if (!call.isRepeatable || (call.kind != Kind.URGENT && !retries.tryRetry())) {
                 throw e;
             }
