@@ -71,6 +71,7 @@ final class AccountStage implements Stage {
         }
         for (int i = 0; i < event.preceding.size(); i++) {
             RecordView record = event.preceding.get(i);
+            announce(record);
             boolean belongsToShare = record.type() == RecordType.WORKER || record.type() == RecordType.BEST_SHARE;
             run(() -> applyPreceding(record, belongsToShare), !belongsToShare, null);
         }
@@ -81,9 +82,17 @@ final class AccountStage implements Stage {
             return;
         }
         if (event.kind == ShareEvent.Kind.SHARE) {
+            announce(event.shareRecord);
             onShare(event.shareRecord);
         } else if (event.record != null) {
+            announce(event.record);
             onRecord(event, event.record);
+        }
+    }
+
+    private void announce(RecordView record) {
+        if (record.type() != RecordType.SHARE || record.sequence() % SHARES_PER_NOTICE == 0) {
+            recordListener.accept(record.sequence());
         }
     }
 
@@ -91,6 +100,7 @@ final class AccountStage implements Stage {
         boolean isBacklog = false;
         for (RemoteBatch.Item item : batch.journaledItems()) {
             RecordView record = item.record();
+            announce(record);
             if (record instanceof ShareRecord share) {
                 onShare(share);
             } else {
@@ -184,9 +194,6 @@ final class AccountStage implements Stage {
     }
 
     private void apply(RecordView record) {
-        if (record.type() != RecordType.SHARE || record.sequence() % SHARES_PER_NOTICE == 0) {
-            recordListener.accept(record.sequence());
-        }
         accounting.apply(record);
         for (int i = 0; i < merged.size(); i++) { // An indexed loop avoids allocating an iterator for each share.
             merged.get(i).apply(record);

@@ -166,15 +166,15 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return config.waitMode().newStrategy();
     }
 
-    /** Adds the validator stages, and returns the barrier on which the following stages wait. */
     /**
      * Tells a reader of the journal when there is something to read. The listener receives the sequence of every durable record but
-     * the shares, and of about every thousandth share. It runs on the ledger's thread and must not block. Thread-safe.
+     * the shares, and of about every thousandth share. It runs on a pipeline thread and must not block. Thread-safe.
      */
     public void addRecordListener(LongConsumer listener) {
         account.addRecordListener(listener);
     }
 
+    /** Adds the validator stages, and returns the barrier on which the following stages wait. */
     private SequenceBarrier addValidators(int count) {
         SequenceBarrier entry = ring.newBarrier();
         if (fastestHasher == null) {
