@@ -119,7 +119,7 @@ final class ReloadablePool {
     }
 
     private void watchSettings(SettingsWatch settings, StopSignal end) {
-        FileWatch watch = watchUntil(end, "otedama-settings", settings::poll);
+        FileWatch watch = watchUntil(end, "otedama-settings", FileWatch.POLL_INTERVAL, settings::poll);
         loaded.files().forEach(watch::onEdit);
         Optional.ofNullable(files).ifPresent(reload -> watch.onNewFile(reload.failureFile()));
         watch.start();
@@ -130,7 +130,7 @@ final class ReloadablePool {
             profiles.serve(end);
             return false;
         };
-        watchUntil(end, "otedama-profile", serve)
+        watchUntil(end, "otedama-profile", FileWatch.POLL_INTERVAL, serve)
                 .onNewFile(profiles.requestFile())
                 .start();
     }
@@ -143,14 +143,15 @@ final class ReloadablePool {
             }
             return false;
         };
-        watchUntil(end, "otedama-handover", check)
+        watchUntil(end, "otedama-handover", POLL_INTERVAL, check)
                 .onNewFile(reload.handoverFile())
                 .start();
     }
 
-    private static FileWatch watchUntil(StopSignal end, String threadName, BooleanSupplier check) {
+    private static FileWatch watchUntil(
+            StopSignal end, String threadName, Duration pollInterval, BooleanSupplier check) {
         ScheduledExecutorService scheduler = Threads.sharedScheduler(threadName);
-        FileWatch watch = new FileWatch(scheduler, check);
+        FileWatch watch = new FileWatch(scheduler, pollInterval, check);
         var unused = end.requested().thenRun(() -> {
             scheduler.shutdown();
             watch.close();

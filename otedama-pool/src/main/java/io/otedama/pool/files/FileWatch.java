@@ -22,17 +22,18 @@ import java.util.stream.Stream;
 
 /**
  * Runs a check on its scheduler when files change. While a directory cannot be watched, the check is polled instead. It also runs
- * every two seconds, because a network file system delivers no notification of another host's change. Thread-safe.
+ * every second, because a network file system delivers no notification of another host's change. Thread-safe.
  */
 public final class FileWatch implements AutoCloseable {
     /** The interval of checks while something is unsettled or cannot be watched. */
     public static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Log LOG = Log.of(FileWatch.class);
 
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
     private final RepeatLog repeats = new RepeatLog(LOG);
+    private final DirectoryEvents events;
     private final BooleanSupplier check;
     private final TwoSpeedPoll polls;
 
@@ -41,7 +42,14 @@ public final class FileWatch implements AutoCloseable {
         this(scheduler, POLL_INTERVAL, check);
     }
 
-    FileWatch(ScheduledExecutorService scheduler, Duration pollInterval, BooleanSupplier check) {
+    /** @param pollInterval replaces {@link #POLL_INTERVAL} */
+    public FileWatch(ScheduledExecutorService scheduler, Duration pollInterval, BooleanSupplier check) {
+        this(DirectoryEvents.OF_PROCESS, scheduler, pollInterval, check);
+    }
+
+    FileWatch(
+            DirectoryEvents events, ScheduledExecutorService scheduler, Duration pollInterval, BooleanSupplier check) {
+        this.events = events;
         this.check = check;
         this.polls = new TwoSpeedPoll(scheduler, pollInterval, this::checkAndWatch);
     }
@@ -70,7 +78,7 @@ public final class FileWatch implements AutoCloseable {
 
     private FileWatch subscribe(
             Path directory, Set<WatchEvent.Kind<Path>> kinds, Predicate<String> names, Runnable listener) {
-        subscriptions.add(DirectoryEvents.OF_PROCESS.subscribe(directory, kinds, names, listener));
+        subscriptions.add(events.subscribe(directory, kinds, names, listener));
         return this;
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,8 @@ class FileWatchTest {
     private static final String MISSING = "missing";
 
     private final ScheduledThreadPoolExecutor scheduler = new ScheduledThreadPoolExecutor(1);
+    private final DirectoryEvents events =
+            new DirectoryEvents(() -> FileSystems.getDefault().newWatchService(), NEVER.toMillis());
     private final List<FileWatch> watches = new ArrayList<>();
     private final AtomicReference<String> seen = new AtomicReference<>("");
 
@@ -47,7 +50,7 @@ class FileWatchTest {
     }
 
     private FileWatch watch(Duration pollInterval, BooleanSupplier check) {
-        FileWatch watch = new FileWatch(scheduler, pollInterval, check);
+        FileWatch watch = new FileWatch(events, scheduler, pollInterval, check);
         watches.add(watch);
         return watch;
     }
