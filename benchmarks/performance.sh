@@ -390,13 +390,16 @@ step_previous_paced() { # NAME MINERS RATE SIZE [SETTING...]
     --warmup "$(seconds 150)" --seconds "$(seconds 180)"
 }
 
-step_previous_alone() { # NAME
+step_previous_heavy() { # NAME
+  local generator_flags=()
   start_pool 60
   load "previous-saturated-$1" --connections 50 --depth 8 --warmup "$(seconds 20)" --seconds "$(seconds 15)"
-  local generator_flags=("${light_flags[@]}")
+  generator_flags=("${light_flags[@]}")
   load "previous-storm-$1" --connections 50 --rate 1000 --storm "$($quick && echo 500 || echo 10000)" \
     --storm-rounds 1 --warmup 1 --seconds 1
-  stop_all
+}
+
+step_previous_start() { # NAME
   java "${light_flags[@]}" -jar "$bench" cold-start --pool "$script" --json "$out/previous-start-$1.json" \
     $($quick && echo --starts 1 --miners 5 --rest 0 || echo --starts 3)
 }
@@ -535,7 +538,7 @@ for step in "${steps[@]}"; do
         step_peer "$name"
       done
       ;;
-    previous) # Light loads run in the same seconds. Heavy ones alternate, so that a drift of the host affects both builds.
+    previous) # Loads run in the same seconds, because a host's speed drifts by more than two builds differ. Starts alternate.
       if [[ -z ${PREVIOUS:-} ]]; then
         echo '== previous: left out, since PREVIOUS names none'
         continue
@@ -546,8 +549,14 @@ for step in "${steps[@]}"; do
         in_background "paying-$round" with_build "${round%-*}" step_previous_paced "paying-$round" 500 100 standard 'payout: pplns'
       done
       await_background
+      for number in 1 2 3; do
+        for round in {current,earlier}-"$number"; do
+          in_background "heavy-$round" with_build "${round%-*}" step_previous_heavy "$round"
+        done
+        await_background
+      done
       for round in current-1 earlier-1 earlier-2 current-2 current-3 earlier-3; do
-        with_build "${round%-*}" step_previous_alone "$round"
+        with_build "${round%-*}" step_previous_start "$round"
       done
       ;;
     growth) # ledger verify reads the whole journal, so it runs on the first day only

@@ -10,6 +10,7 @@ import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.LoopbackAddress;
 import io.otedama.bench.run.Machine;
 import io.otedama.bench.run.ServerProcess;
+import io.otedama.bench.run.Waits;
 import io.otedama.internal.Columns;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,10 +22,12 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,6 +42,7 @@ import picocli.CommandLine.Option;
                 + " two reports.")
 public final class LoadCommand extends LoadingCommand {
     private static final int MILLIS_PER_MINUTE = 60_000;
+    private static final long SAMPLE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
     @Option(
             names = "--rate",
@@ -105,15 +109,15 @@ public final class LoadCommand extends LoadingCommand {
         }
         ServerProcess server = new ServerProcess(plan.pids());
         Map<Path, Long> sleepsBefore = server.sleepsByThread();
-        Measurement measured = run.measure(pace, seconds);
+        Map<Path, Long> sleeps = new HashMap<>();
+        Measurement measured = run.measure(pace, () -> sampleSleeps(server, sleeps));
         report.number("load", measured.toJson());
         run.requireConnections();
         if (server.isKnown()) {
-            Map<Path, Long> sleeps = server.sleepsByThread();
             long wakeUps = sleeps.entrySet().stream()
                     .mapToLong(thread -> thread.getValue() - sleepsBefore.getOrDefault(thread.getKey(), 0L))
                     .sum();
-            report.number("serverThreads", sleeps.size())
+            report.number("serverThreads", server.sleepsByThread().size())
                     .number("serverWakeUpsPerSecond", round(wakeUps / measured.seconds()))
                     .number("serverCpuMillisPerMinute", round(measured.serverCores() * MILLIS_PER_MINUTE));
             report.number("serverResidentBytes", server.residentBytes())
@@ -124,6 +128,15 @@ public final class LoadCommand extends LoadingCommand {
             storm(pace, run, report.list("storms"));
         }
         report.number("unanswered", run.drain());
+    }
+
+    /** Waits for the measured period. It samples meanwhile, because a thread's count disappears when the thread ends. */
+    private void sampleSleeps(ServerProcess server, Map<Path, Long> sleeps) {
+        long endNs = System.nanoTime() + (long) (seconds * 1e9);
+        for (long leftNs = endNs - System.nanoTime(); leftNs > 0; leftNs = endNs - System.nanoTime()) {
+            Waits.untilNs(System.nanoTime() + Math.min(leftNs, SAMPLE_INTERVAL_NS));
+            sleeps.putAll(server.sleepsByThread());
+        }
     }
 
     private void storm(Pace pace, LoadRun run, ArrayNode storms) {
