@@ -68,7 +68,7 @@
     <dependency>
       <groupId>com.icegreen</groupId>
       <artifactId>greenmail</artifactId>
-      <version>2.1.5</version>
+      <version>2.1.19</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -16,7 +16,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <cyclonedx.skip>true</cyclonedx.skip>
     <mdbook.version>0.5.2</mdbook.version>
-    <mermaid.version>11.14.0</mermaid.version>
+    <mermaid.version>11.15.0</mermaid.version>
     <swagger-ui.version>5.30.1</swagger-ui.version>
     <site.phase>none</site.phase>
   </properties>

@@ -35,7 +35,7 @@
     <otedama.url>https://example.invalid/SET-THE-PROJECT-URL-BEFORE-PUBLISHING</otedama.url>
 
     <antrun.plugin.version>3.1.0</antrun.plugin.version>
-    <deploy.plugin.version>3.1.4</deploy.plugin.version>
+    <deploy.plugin.version>3.2.0</deploy.plugin.version>
     <gpg.plugin.version>3.2.8</gpg.plugin.version>
   </properties>
 

@@ -39,7 +39,7 @@ public enum OptionalLibrary {
             "the Kafka adapter",
             "With the runnable pool, copy the folder otedama-kafka from the distribution beside otedama-pool.jar",
             module("otedama-kafka", "io.otedama.kafka.KafkaTransport", "org.apache.kafka.clients.producer.Producer")),
-    SQLITE("SQLite", library("org.xerial:sqlite-jdbc:3.54.1.0", "org.sqlite.SQLiteJDBCLoader"), Artifact.CAFFEINE),
+    SQLITE("SQLite", library("org.xerial:sqlite-jdbc:3.55.0.0", "org.sqlite.SQLiteJDBCLoader"), Artifact.CAFFEINE),
     POSTGRESQL(
             "the PostgreSQL driver",
             library("org.postgresql:postgresql:42.7.15", "org.postgresql.Driver"),

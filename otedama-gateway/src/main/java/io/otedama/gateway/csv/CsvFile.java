@@ -245,6 +245,7 @@ public final class CsvFile {
         return csv;
     }
 
+    @SuppressWarnings("removal") // FastCSV 4.0, the oldest supported version, lacks the replacements.
     private static CsvReader.CsvReaderBuilder parser(char separator) {
         return CsvReader.builder()
                 .fieldSeparator(separator)
@@ -255,6 +256,7 @@ public final class CsvFile {
                 .maxBufferSize(CsvText.BUFFER_CHARS);
     }
 
+    @SuppressWarnings("removal") // FastCSV 4.0, the oldest supported version, lacks the replacements.
     private static HeadingRow findHeading(CsvText text, TableLayout layout, long maxHeapBytes) {
         List<HeadingRow> candidates = new ArrayList<>();
         List<HeadingRow> comments = new ArrayList<>();

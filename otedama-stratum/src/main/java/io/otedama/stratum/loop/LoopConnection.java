@@ -85,6 +85,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     private boolean loginRevoked;
     private boolean closing;
 
+    @SuppressWarnings("this-escape") // PeerGuard's constructor only stores the reference.
     protected LoopConnection(MinerLoop<J> loop, Channel channel, InetAddress address, Outbound out) {
         this.loop = loop;
         this.limits = loop.context().limits();

@@ -123,6 +123,7 @@ final class TableRows {
     }
 
     /** Creates the CSV parser. The caller has limited the file size, so the parser needs no size limits of its own. */
+    @SuppressWarnings("removal") // FastCSV 4.0, the oldest supported version, lacks the replacements.
     private static Iterator<CsvRecord> records(String text, char delimiter) {
         return CsvReader.builder()
                 .fieldSeparator(delimiter)
