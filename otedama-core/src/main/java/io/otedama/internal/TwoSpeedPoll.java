@@ -46,11 +46,16 @@ public final class TwoSpeedPoll {
     }
 
     private void enqueue(AtomicBoolean isQueued, Runnable task) {
-        if (!isQueued.getAndSet(true)) {
+        if (isQueued.getAndSet(true)) {
+            return;
+        }
+        try {
             Threads.offer(scheduler, () -> {
                 isQueued.set(false);
                 task.run();
             });
+        } catch (OutOfMemoryError e) {
+            isQueued.set(false); // The next slow check makes up for this one.
         }
     }
 
@@ -73,8 +78,13 @@ public final class TwoSpeedPoll {
     }
 
     private void speedUp() {
-        if (fastPolls == null) {
+        if (fastPolls != null) {
+            return;
+        }
+        try {
             fastPolls = repeat(this::poll, fastMs);
+        } catch (OutOfMemoryError ignored) {
+            // The slow checks continue, and the next one tries again.
         }
     }
 
