@@ -233,7 +233,7 @@ public final class RunningCoin {
         StoreFollower follower = new StoreFollower(accounting.gate().journal(), store, limit);
         projection = new Projection(store, follower);
         health.add(() -> accounting.coin().labelled(follower.health()));
-        pipeline.addRecordListener(follower.sleepUntilNotified());
+        pipeline.addRecordListener(follower.useNotifications());
         follower.start(new BackgroundPause());
     }
 

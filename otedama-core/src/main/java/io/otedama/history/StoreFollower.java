@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #retainFrom} on, and closes neither journal nor store. Thread-safe.
  *
  * <p>A change to the ledger is written as soon as it is read. Shares only change totals, which wait for their turn in
- * the {@link WriteSchedule}. In a running pool it {@linkplain #sleepUntilNotified sleeps} in between.
+ * the {@link WriteSchedule}. In a running pool it {@linkplain #useNotifications sleeps} in between.
  */
 public final class StoreFollower implements AutoCloseable {
     /** A transaction ends at this number of records and rows, not counting shares that add to the same total. */
@@ -97,7 +97,7 @@ public final class StoreFollower implements AutoCloseable {
      *
      * @return must receive the sequence of every durable record that is not a share
      */
-    public LongConsumer sleepUntilNotified() {
+    public LongConsumer useNotifications() {
         isNotified = true;
         return storeProgress::onRecord;
     }
