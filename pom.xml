@@ -660,7 +660,7 @@
                   <message>Otedama is built with JDK 17 or newer; point JAVA_HOME at one.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <dependencyConvergence />
                 <banDuplicatePomDependencyVersions />

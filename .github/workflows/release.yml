@@ -19,7 +19,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
@@ -52,17 +52,10 @@ jobs:
         with:
           persist-credentials: false
       # Temurin is built against an old glibc. A runtime linked from Ubuntu's own JDK would need the runner's.
-      - name: Install the JDK of the bundled runtime
-        id: runtime
-        uses: actions/setup-java@v5
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "25"
-      - name: Install the JDK of the build
-        uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: "17"
       - uses: actions/download-artifact@v7
         with:
           name: manual
@@ -70,9 +63,7 @@ jobs:
       - name: Build the archive
         run: |
           unzip -q "$RUNNER_TEMP"/otedama-*-manual.zip -d "$RUNNER_TEMP/manual"
-          ./mvnw -B -Parchive package -DskipTests -pl examples -am "-Druntime.jdk=$RUNTIME_JDK" "-Dmanual.site=$RUNNER_TEMP/manual"
-        env:
-          RUNTIME_JDK: ${{ steps.runtime.outputs.path }}
+          ./mvnw -B -Parchive package -DskipTests -pl examples -am "-Dmanual.site=$RUNNER_TEMP/manual"
       # -Xshare:on makes Java fail if it cannot use the class data archive.
       - name: Mine a block on an older distribution without Java
         run: |

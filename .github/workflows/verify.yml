@@ -21,6 +21,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        # Applications embed the jars on Java 17 or newer, and the packages bundle 25.
+        java: ["17", "25"]
         part: ${{ fromJSON(github.event_name == 'schedule' && '["clusters", "guides", "monero", "months", "other", "publishing", "recovery", "rounds", "scenarios", "signer"]' || '["ci"]') }}
     # The tests use Debian's coin daemons and Chromium, which Ubuntu does not package.
     container:
@@ -30,10 +32,14 @@ jobs:
       LANG: C.UTF-8
       MAVEN_OPTS: -Duser.home=/github/home # where the cache action looks; Java ignores $HOME
     steps:
-      - name: Install the JDK and basic tools
+      - name: Install basic tools
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates curl git openjdk-17-jdk-headless procps unzip
+          apt-get install -y --no-install-recommends ca-certificates curl git procps unzip
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
       - name: Install micromamba, with which the build gets the validators, mdBook, Gradle and an S3 server
         uses: mamba-org/setup-micromamba@v3
         with:
@@ -60,7 +66,7 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-reports-${{ matrix.part }}
+          name: test-reports-${{ matrix.part }}-${{ matrix.java }}
           path: |
             **/target/*-reports
             target/long
