@@ -2,6 +2,7 @@ package io.otedama.s3;
 
 import com.github.davidmoten.aws.lw.client.HttpClient;
 import com.github.davidmoten.aws.lw.client.ResponseInputStream;
+import io.otedama.internal.ClientTls;
 import io.otedama.internal.RenewedClient;
 import io.otedama.internal.Threads;
 import io.otedama.spi.BackupTarget;
@@ -27,9 +28,11 @@ import javax.net.ssl.SSLSocket;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.DefaultSchemePortResolver;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
 import org.apache.hc.client5.http.socket.LayeredConnectionSocketFactory;
 import org.apache.hc.client5.http.socket.PlainConnectionSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpResponse;
@@ -42,7 +45,6 @@ import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.protocol.HttpContext;
 import org.apache.hc.core5.io.CloseMode;
-import org.apache.hc.core5.ssl.SSLContexts;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
@@ -107,6 +109,8 @@ final class HttpTransport implements HttpClient, AutoCloseable {
                         request.removeHeaders(HttpHeaders.CONNECTION);
                     }
                 })
+                // Since 5.7, HttpClient would use the JVM's proxy.
+                .setRoutePlanner(new DefaultRoutePlanner(DefaultSchemePortResolver.INSTANCE))
                 .disableAutomaticRetries()
                 .disableRedirectHandling()
                 .disableCookieManagement()
@@ -137,8 +141,8 @@ final class HttpTransport implements HttpClient, AutoCloseable {
             public Socket createLayeredSocket(Socket socket, String host, int port, HttpContext context)
                     throws IOException {
                 // A new context, so that a corrected trust store takes effect without a restart.
-                SSLSocket secure = (SSLSocket)
-                        SSLContexts.createDefault().getSocketFactory().createSocket(socket, host, port, true);
+                SSLSocket secure =
+                        (SSLSocket) ClientTls.newContext().getSocketFactory().createSocket(socket, host, port, true);
                 SSLParameters parameters = secure.getSSLParameters();
                 parameters.setEndpointIdentificationAlgorithm("HTTPS");
                 secure.setSSLParameters(parameters);

@@ -16,6 +16,7 @@ import ch.qos.logback.core.read.ListAppender;
 import com.sun.net.httpserver.HttpHandler;
 import io.otedama.internal.Threads;
 import io.otedama.spi.BackupTarget;
+import io.otedama.testkit.JvmProxy;
 import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.io.IOException;
@@ -253,6 +254,16 @@ class S3ConnectionsTest {
             assertThatIOException()
                     .isThrownBy(() -> target.get("a"))
                     .withMessageContainingAll("unreachable", "backup.endpoint");
+        }
+    }
+
+    @Test
+    void proxyOfTheJvmIsIgnored() throws IOException {
+        server.respond(response(200, "abc"));
+        try (JvmProxy proxy = JvmProxy.install();
+                S3Target target = open(PATIENT)) {
+            assertThat(target.get("a")).hasSize(3);
+            assertThat(proxy.wasAskedFor(server.endpoint())).isFalse();
         }
     }
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
+import io.otedama.internal.ClientTls;
 import io.otedama.internal.RenewedClient;
 import io.otedama.internal.ResponseBudget;
 import io.otedama.internal.UrlAuthority;
@@ -23,10 +24,13 @@ import org.apache.hc.client5.http.auth.UsernamePasswordCredentials;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.DefaultSchemePortResolver;
 import org.apache.hc.client5.http.impl.auth.BasicCredentialsProvider;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
+import org.apache.hc.client5.http.ssl.SSLConnectionSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpStatus;
@@ -92,6 +96,7 @@ public final class MoneroRpc implements AutoCloseable {
                 new RenewedClient<>(() -> newClient(authority, timeout), client -> client.close(CloseMode.IMMEDIATE));
     }
 
+    @SuppressWarnings("deprecation") // The replacement of the socket factory needs HttpClient 5.4.
     private static CloseableHttpClient newClient(UrlAuthority authority, Duration timeout) {
         return HttpClients.custom()
                 .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
@@ -101,6 +106,7 @@ public final class MoneroRpc implements AutoCloseable {
                                 .setSocketTimeout(Timeout.of(timeout))
                                 .setValidateAfterInactivity(TimeValue.ofMilliseconds(200))
                                 .build())
+                        .setSSLSocketFactory(new SSLConnectionSocketFactory(ClientTls.newContext()))
                         .setMaxConnTotal(MAX_CONNECTIONS)
                         .setMaxConnPerRoute(MAX_CONNECTIONS)
                         .build())
@@ -108,6 +114,8 @@ public final class MoneroRpc implements AutoCloseable {
                         .setConnectionRequestTimeout(Timeout.of(timeout))
                         .build())
                 .setDefaultCredentialsProvider(credentials(authority))
+                // Since 5.7, HttpClient would use the JVM's proxy.
+                .setRoutePlanner(new DefaultRoutePlanner(DefaultSchemePortResolver.INSTANCE))
                 .disableAutomaticRetries()
                 .disableRedirectHandling()
                 .disableCookieManagement()

@@ -23,10 +23,12 @@ class MoneroRpcLogTest {
         HttpServer daemon = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         daemon.createContext("/", exchange -> {
             byte[] body = "{\"result\":{\"tx_key\":\"private result\"}}".getBytes(UTF_8);
-            exchange.getResponseHeaders()
-                    .add("WWW-Authenticate", "Digest qop=\"auth\",realm=\"monero-rpc\",nonce=\"1\"");
-            exchange.sendResponseHeaders(
-                    exchange.getRequestHeaders().containsKey("Authorization") ? 200 : 401, body.length);
+            boolean isLoggedIn = exchange.getRequestHeaders().containsKey("Authorization");
+            if (!isLoggedIn) {
+                exchange.getResponseHeaders()
+                        .add("WWW-Authenticate", "Digest qop=\"auth\",realm=\"monero-rpc\",nonce=\"1\"");
+            }
+            exchange.sendResponseHeaders(isLoggedIn ? 200 : 401, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });

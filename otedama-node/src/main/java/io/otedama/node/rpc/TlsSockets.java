@@ -1,5 +1,6 @@
 package io.otedama.node.rpc;
 
+import io.otedama.internal.ClientTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -10,7 +11,6 @@ import org.apache.hc.client5.http.socket.LayeredConnectionSocketFactory;
 import org.apache.hc.client5.http.socket.PlainConnectionSocketFactory;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.protocol.HttpContext;
-import org.apache.hc.core5.ssl.SSLContexts;
 import org.apache.hc.core5.util.TimeValue;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ final class TlsSockets extends PlainConnectionSocketFactory implements LayeredCo
     /** Created on the first TLS connection, because it loads the whole trust store and most daemons do not use TLS. */
     private synchronized SSLContext tls() {
         if (tls == null) {
-            tls = SSLContexts.createDefault();
+            tls = ClientTls.newContext();
         }
         return tls;
     }
