@@ -212,17 +212,12 @@ class DeliveryTest {
     }
 
     @Test
-    void aPasswordIsNotSentInTheClear() {
-        GreenMail mail = new GreenMail(ServerSetup.SMTP.dynamicPort());
-        mail.start();
-        try {
-            String server = "smtp://127.0.0.1:" + mail.getSmtp().getPort();
-            Delivery delivery = deliveries.toOperator(target(Form.EMAIL, "me@home.example", "password", server));
+    void aPasswordIsNotSentInTheClear() throws Exception {
+        try (ScriptedMailServer mail = new ScriptedMailServer(false)) {
+            Delivery delivery = deliveries.toOperator(target(Form.EMAIL, "me@home.example", "password", mail.url()));
 
             assertThatThrownBy(() -> delivery.send(FOUND)).hasMessageContaining("STARTTLS");
-            assertThat(mail.getReceivedMessages()).isEmpty();
-        } finally {
-            mail.stop();
+            assertThat(mail.received).noneMatch(line -> line.startsWith("AUTH") || line.startsWith("MAIL"));
         }
     }
 
