@@ -26,11 +26,11 @@ export function payoutsPage(context) {
   return panels.node;
 }
 
-/** A coin without a wallet has no payout status, so only health reports the pool's hold on it. */
+/** A coin without a wallet has no payout status, so only health reports a pause or hold on it. */
 async function fetchHold(context, coin) {
   const name = coin?.merged ? "payments " + coin.ticker : "payments";
   const { components } = await get(HEALTH_PATH, context.signal);
-  return components.find(({ component, code }) => component === name && code === "PAYMENTS_HELD_BY_POOL");
+  return components.find(({ component, code }) => component === name && ["PAYMENTS_HELD_BY_POOL", "PAYMENTS_PAUSED"].includes(code));
 }
 
 /** An action in one panel refreshes all. */

@@ -53,8 +53,8 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
      * Computes the claims of all accounts that the current scheme weighs. Call on the ledger's thread.
      *
      * @param rest the block reward after fee and donation, in base units
-     * @param includeDebts whether to include debts; they wait for a {@link SafetyHold}, and after a restore until the
-     *     chain has been checked and the sheet approved
+     * @param includeDebts whether to include debts; they wait while payouts are paused or on hold, and after a restore
+     *     until the chain has been checked and the sheet approved
      */
     public static CoinbaseClaims byWeight(Accounting accounting, long rest, boolean includeDebts) {
         // A forecast lacks a round and every scheme after it. An output by that forecast would be too small,
@@ -76,6 +76,7 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
         List<Claim> claims = new ArrayList<>();
         boolean paysDebts = includeDebts
                 && accounting.restoreStatus().uncheckedSince() == 0
+                && PayoutPause.of(accounting).isEmpty()
                 && !SafetyHold.holdsPayouts(accounting);
         for (int account = AccountTable.FIRST_MINER;
                 account < accounting.accounts().size();

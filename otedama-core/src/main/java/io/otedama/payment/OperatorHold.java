@@ -70,8 +70,11 @@ final class OperatorHold {
     synchronized Optional<Occurrence> describe() {
         String duration = unsaved.isPresent() ? UNSAVED : "";
         return unsaved.or(this::saved)
-                .map(pause -> (pause.isByPool() ? Obstacle.SAFETY_HOLD : Obstacle.OPERATOR)
-                        .withDetail(pause.describe(ledger.network()) + duration));
+                .map(pause -> obstacleOf(pause).withDetail(pause.describe(ledger.network()) + duration));
+    }
+
+    static Obstacle obstacleOf(PayoutPause pause) {
+        return pause.isByPool() ? Obstacle.SAFETY_HOLD : Obstacle.OPERATOR;
     }
 
     private Optional<PayoutPause> saved() {

@@ -6,7 +6,6 @@ import io.otedama.accounting.SafetyHold;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Network;
 import io.otedama.ledger.BlockBook;
-import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.payment.repair.BlocksNotInChain;
 import io.otedama.pipeline.BooksGate;
@@ -54,11 +53,10 @@ public final class PayoutHolds {
         }
     }
 
-    /** Returns the issue of a coin without a wallet, if the pool has placed this pause. */
+    /** Returns the issue of a coin without a wallet whose payouts are paused. */
     public static Optional<ComponentHealth> health(Optional<PayoutPause> pause, Network chain) {
-        return pause.filter(PayoutPause::isByPool)
-                .map(hold -> Obstacle.SAFETY_HOLD.explain(
-                        ComponentHealth.degraded(PayoutRun.NAME, hold.describe(chain)), chain));
+        return pause.map(hold -> OperatorHold.obstacleOf(hold)
+                .explain(ComponentHealth.degraded(PayoutRun.NAME, hold.describe(chain)), chain));
     }
 
     /** Returns the status of a coin without a wallet. Call on the ledger's thread. */

@@ -8,6 +8,7 @@ import io.otedama.contract.NetworkBits;
 import io.otedama.job.CoinbaseRoom;
 import io.otedama.ledger.Bucket;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.PaymentNoteRecord;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -137,6 +138,18 @@ class CoinbaseClaimsTest {
         addDebt("B", 1_000);
         assertThat(pay(claims(), 9, VALUE + 5_000)).containsExactly("A 991000+0", "B 9000+1000");
         assertThat(pay(claims(), 9, VALUE)).as("the pool has nothing for B").containsExactly("A 991000+0");
+    }
+
+    @Test
+    void operatorsPauseStopsOlderBalancesButNotShares() {
+        addDebt("C", 20_000);
+        rig.append(PaymentNoteRecord.payoutsHeld(
+                0, PayoutPause.byOperator("paying by hand").encode()));
+        assertThat(pay(claims(), 9, 2 * VALUE)).containsExactly("A 600000+0", "B 200000+0", "C 190000+0", "D 10000+0");
+        assertThat(CoinbaseClaims.debts(rig.accounting).claims()).isEmpty();
+
+        rig.append(PaymentNoteRecord.payoutsReleased(0));
+        assertThat(pay(claims(), 9, 2 * VALUE)).contains("C 190000+20000");
     }
 
     @Test
