@@ -124,6 +124,8 @@
     <test.jvm.args />
     <test.jvm.unsafe />
     <test.day>-Dotedama.lastDay=2026-12-22</test.day> <!-- pins the date, so that ageing chain definitions cannot break the tests -->
+    <!-- Tests block in CompletableFuture.supplyAsync. Java 25 runs that in the common pool, which has one thread on two cores. -->
+    <test.async>-Djava.util.concurrent.ForkJoinPool.common.parallelism=16</test.async>
     <!-- The tiers of tests are JUnit tag expressions; io.otedama.testkit.Tags defines the tags. A tier lists what it
          leaves out, so a test with no tag or an unknown one runs in every tier. -->
     <tags.ci>slow | process | daemon | browser | postgres | kafka | s3 | guide | benchmark | simulation</tags.ci>
@@ -675,7 +677,7 @@
         <version>${surefire.plugin.version}</version>
         <configuration>
           <useModulePath>false</useModulePath>
-          <argLine>${test.jvm.quick} ${test.day} ${test.jvm.args}</argLine>
+          <argLine>${test.jvm.quick} ${test.day} ${test.async} ${test.jvm.args}</argLine>
           <forkCount>${test.unit.forks}</forkCount>
           <environmentVariables>
             <XDG_CACHE_HOME>${test.cache}</XDG_CACHE_HOME>
@@ -699,7 +701,7 @@
         <version>${surefire.plugin.version}</version>
         <configuration>
           <useModulePath>false</useModulePath>
-          <argLine>${test.jvm.quick} ${test.day} ${test.jvm.args} ${test.jvm.unsafe}</argLine>
+          <argLine>${test.jvm.quick} ${test.day} ${test.async} ${test.jvm.args} ${test.jvm.unsafe}</argLine>
           <forkCount>${test.forks}</forkCount>
           <environmentVariables>
             <XDG_CACHE_HOME>${test.cache}</XDG_CACHE_HOME>
