@@ -23,6 +23,13 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
+      <exclusions>
+        <!-- Vert.x adds Jackson 3 when Maven runs on Java 21 or newer, but works with Jackson 2 -->
+        <exclusion>
+          <groupId>tools.jackson.core</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- transitive dependencies of Vert.x, declared so that embedding builds get the tested version instead of Vert.x's -->
     <dependency>
