@@ -18,8 +18,11 @@ class AssembledPoolIT {
     void paysAfterARestart(@TempDir Path project) throws Exception {
         String source = Files.readString(
                 Modules.CHECKOUT.resolve("examples/plain-java/src/main/java/io/otedama/examples/AssembledPool.java"));
+        // Since Java 22, the path of a source file that is launched must end in its package.
+        Path file =
+                Files.createDirectories(project.resolve("io/otedama/examples")).resolve("AssembledPool.java");
         Files.writeString(
-                project.resolve("AssembledPool.java"),
+                file,
                 source.replace("parseInt(args[2])", "parseInt(args[2].replace(\"127.0.0.1:\", \"\"))")
                         .replace("PaymentPolicy.defaults()", "PaymentPolicy.defaults().withSchedule(SECOND, SECOND)")
                         .replace("SECOND", "java.time.Duration.ofSeconds(1)"));
@@ -27,7 +30,7 @@ class AssembledPoolIT {
                 .filter(entry -> !entry.matches(".*/otedama-(pool|gateway|p2p|monero|signer|testkit|regtest)\\b.*"))
                 .collect(Collectors.joining(":"));
 
-        new FirstProgram(project, "-cp", classPath, "AssembledPool.java").assertPaysAfterRestartWithoutDashboard();
+        new FirstProgram(project, "-cp", classPath, file.toString()).assertPaysAfterRestartWithoutDashboard();
 
         assertThat(project.resolve("pool/snapshots")).isNotEmptyDirectory();
         assertThat(project.resolve("pool/sessions.dat")).isNotEmptyFile();
