@@ -96,6 +96,7 @@ public enum MinimumVersion {
         static final List<Pairing> ALL = List.of(
                 new Pairing(JACKSON_DATABIND, "2.18", JACKSON_CORE, "2.18.0"),
                 new Pairing(JACKSON_DATABIND, "2.21", JACKSON_ANNOTATIONS, "2.21"),
+                new Pairing(HTTP_CLIENT, "5.7", HTTP_CORE, "5.5"),
                 new Pairing(HTTP_CLIENT, "5.6", HTTP_CORE, "5.4"),
                 new Pairing(HTTP_CLIENT, "5.4", HTTP_CORE, "5.3"));
     }

@@ -117,7 +117,7 @@ class MinimumVersionsIT {
                 .satisfiesExactly(
                         line -> assertThat(line).contains("disruptor:3.4.0", shaded ? "an older version" : "3.3.11"),
                         line -> assertThat(line).contains("jackson-databind:2.15.2", "version 2.14.3"),
-                        line -> assertThat(line).contains("httpcore5:5.4", "version 5.3.6", "httpclient5 5."));
+                        line -> assertThat(line).contains("httpcore5:5.5", "version 5.3.6", "httpclient5 5."));
         assertThat(output.lines().filter(line -> line.startsWith("dashboard ")))
                 .hasSize(4)
                 .anySatisfy(
