@@ -58,7 +58,6 @@ class QuickstartCheck {
 
     @Test
     void quickstartBuildsAndRunsWithMaven() throws Exception {
-        List<String> guide = guideBlocks("xml");
         String pom = """
                 <project>
                   <modelVersion>4.0.0</modelVersion>
@@ -72,9 +71,8 @@ class QuickstartCheck {
                     </dependency>
                     %s
                   </dependencies>
-                  <build><plugins>%s</plugins></build>
                 </project>
-                """.formatted(VERSION, guide.get(0), guide.get(1));
+                """.formatted(VERSION, guideBlocks("xml").get(0));
         try (OutsideMaven maven = new OutsideMaven(outside)) {
             maven.run(project, pom, "test", OutsideMaven.COPY_LIBRARIES, "-DincludeScope=runtime");
         }

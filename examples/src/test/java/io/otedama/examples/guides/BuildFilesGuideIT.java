@@ -18,7 +18,6 @@ class BuildFilesGuideIT extends GuideRunner {
     private final List<Excerpt> maven = List.of(block(">otedama-testkit<"), block(">otedama-spring-boot-starter<"));
     private final List<Excerpt> netty = List.of(block("netty-bom"), block("<netty.version>"));
     private final Excerpt pin = block("versions:set");
-    private final Excerpt surefire = block("maven-surefire-plugin");
     private final Excerpt springSettings = block("^otedama:");
 
     BuildFilesGuideIT() {
@@ -34,7 +33,6 @@ class BuildFilesGuideIT extends GuideRunner {
         assertThat(netty)
                 .map(Excerpt::text)
                 .allMatch(text -> text.contains(">" + Page.pomValue("netty.version") + "<"));
-        assertThat(Page.read("examples/plain-java/pom.xml").text()).containsIgnoringWhitespaces(surefire.text());
 
         Host host = host("server");
         host.listenIfUnused(8332);
