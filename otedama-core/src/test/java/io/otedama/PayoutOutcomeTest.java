@@ -11,6 +11,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Threads;
+import io.otedama.operator.PayoutHoldAction;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PaymentPolicy.Approval;
 import io.otedama.payout.PayoutTerms;
@@ -158,6 +159,20 @@ class PayoutOutcomeTest {
         } else {
             rig.assertPasses();
         }
+    }
+
+    @Test
+    void pausedDebtIsNotReportedAsLackingRoom() {
+        rig.start(builder -> builder.payout(PayoutTerms.parse("tides").withFee(200)));
+        rig.mine(rig.miner(ALICE), 1);
+        rig.credit(BOB, DUE);
+        rig.pool.coins().get(0).treasury().operatorLedger().apply(new PayoutHoldAction(true, "paying by hand"));
+        rig.nextBlock();
+        rig.runMinutes(15, () -> {});
+
+        assertThat(rig.pool.health().troubles())
+                .extracting(issue -> issue.code())
+                .containsExactly(HealthCode.PAYMENTS_PAUSED.name());
     }
 
     @Test

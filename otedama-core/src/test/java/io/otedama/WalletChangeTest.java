@@ -6,6 +6,7 @@ import static io.otedama.testkit.Issues.raised;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.health.HealthCode;
+import io.otedama.operator.PayoutHoldAction;
 import org.junit.jupiter.api.Test;
 
 class WalletChangeTest {
@@ -20,6 +21,10 @@ class WalletChangeTest {
             rig.hasWallet = false;
             rig.start();
             var untracked = raised(HealthCode.PAYMENTS_UNTRACKED, () -> rig.issue("PAYMENTS_UNTRACKED"));
+
+            rig.treasury().operatorLedger().apply(new PayoutHoldAction(true, "changing the wallet"));
+            assertThat(rig.issue("PAYMENTS_UNTRACKED")).as("during a pause").isNotNull();
+            rig.treasury().operatorLedger().apply(new PayoutHoldAction(false, ""));
 
             rig.hasWallet = true;
             rig.start();

@@ -9,6 +9,8 @@ import { coinPath } from "./lists.js";
 /** An account, then a space, `=`, `;` or a comma, then an amount. After a comma, a second one could start another column. */
 const PAYMENT = /^(?<account>[^\s=,;]+)(?:(?:\s*[=;]\s*|\s+)(?<paid>[^\s=,;][^\s=;]*)|,\s*(?<paidAfterComma>[^\s=,;]+))$/;
 
+export const COINBASE_ADVICE = "If the pool pays miners in its coinbases, pause payouts and wait for the network's next block before you send any coins.";
+
 export function manualPaymentButton(coin, hasWallet, refresh) {
   const ticker = sanitize(coin.ticker);
   const describe = (report, { amounts, deductedFee }) => [
@@ -16,7 +18,7 @@ export function manualPaymentButton(coin, hasWallet, refresh) {
     amountList("Manual payments", Object.entries(amounts).map(([account, paid]) => ({ account, amount: paid })), coin)];
   return actionButton("Record a manual payment", "paid", () => ({
     title: "Record a manual " + ticker + " payment",
-    text: "Deducts what you have paid from the miners' balances. It sends no coins." + (hasWallet ? " Pause payouts before you send the transaction." : ""),
+    text: "Deducts what you have paid from the miners' balances. It sends no coins." + (hasWallet ? " Pause payouts before you send the transaction." : " " + COINBASE_ADVICE),
     action: "Record the payment",
     fields: [
       textField({ name: "txid", label: "Transaction ID" }),

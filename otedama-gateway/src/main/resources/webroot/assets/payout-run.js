@@ -6,7 +6,7 @@ import { h } from "./dom.js";
 import { amountField, reasonField, rowsField, textField } from "./fields.js";
 import { badge, count, sanitize, time, withFullStop } from "./format.js";
 import { coinPath } from "./lists.js";
-import { manualPaymentButton } from "./manual-payment.js";
+import { COINBASE_ADVICE, manualPaymentButton } from "./manual-payment.js";
 import { copyableHash, section, withQuotations } from "./parts.js";
 import { approvalButton } from "./payout-approval.js";
 import { commandPreview, describeBalances, describeFeeBump, pinTransactions } from "./payout-preview.js";
@@ -42,7 +42,11 @@ export function payoutsPanel({ balances, coin, hasScheme, hold, payout, unconfir
     ? [runStatus(payout, balances.nextPayout, coin), h("p", { class: "toolbar" }, runButtons(payout, balances.nextPayout, coin, commandButton, refresh), manualPayment),
       unconfirmedPayments(unconfirmed, coin, commandButton), unknownTransactions(payout, balances.restore, coin, commandButton)]
     : [hold ? h("p", { class: "trouble decision" }, "Payouts are ", withQuotations(hold.detail)) : withoutWallet(balances, coin, hasScheme),
-      (hold || manualPayment) && h("p", { class: "toolbar" }, hold && releaseButton(commandButton), manualPayment)]);
+      (hold || manualPayment) && h("p", { class: "toolbar" }, hold ? releaseButton(commandButton) : pauseButton(commandButton), manualPayment)]);
+}
+
+function pauseButton(commandButton) {
+  return commandButton("Pause payouts", "hold", () => ({ text: "No new payments are made until you resume.", fields: [reasonField({ optional: true })] }));
 }
 
 function releaseButton(commandButton) {
@@ -60,7 +64,7 @@ function withoutWallet({ payable, nextPayout: next }, coin, hasScheme) {
       " Their rewards went to the pool's own address, and no wallet is configured to pay them out."),
     h("p", null, "To pay automatically, set ", code("wallet"), coin?.merged ? " for this coin" : null, " in the settings to a wallet that holds these coins, and restart the pool.",
       hasScheme ? null : [" A wallet needs ", code("payout"), ", so set that again too."]),
-    h("p", null, "To pay manually, list the balances with ", code("otedama payout plan" + coinOption), ", send the coins, and record them here or with ", code("otedama payout paid TXID ADDRESS=AMOUNT" + coinOption), "."));
+    h("p", null, "To pay manually, list the balances with ", code("otedama payout plan" + coinOption), ", send the coins, and record them here or with ", code("otedama payout paid TXID ADDRESS=AMOUNT" + coinOption), ". ", COINBASE_ADVICE));
 }
 
 function planTotal(plan, coin) {
@@ -81,7 +85,7 @@ function runButtons({ status, plan }, next, coin, commandButton, refresh) {
   const label = next.needsApproval || status.state === "AWAITING_APPROVAL" ? "Approve and pay" : "Pay now";
   return [
     plan.payees > 0 && approvalButton(label, coin, refresh),
-    commandButton("Pause payouts", "hold", () => ({ text: "No new payments are made until you resume.", fields: [reasonField({ optional: true })] }))];
+    pauseButton(commandButton)];
 }
 
 function unconfirmedPayments({ items, error }, coin, commandButton) {

@@ -599,9 +599,11 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     }
 
     private @Nullable ComponentHealth walletlessHealth() {
-        ComponentHealth held =
-                PayoutHolds.health(PayoutPause.of(accounting), coin.chain()).orElse(null);
-        return held == null ? untrackedPayments.get() : held;
+        ComponentHealth untracked = untrackedPayments.get();
+        boolean isUntracked = untracked != null && untracked.status() != ComponentHealth.Status.UP;
+        // The operator knows of their own pause, so it must not hide another issue.
+        Optional<PayoutPause> pause = PayoutPause.of(accounting).filter(found -> found.isByPool() || !isUntracked);
+        return PayoutHolds.health(pause, coin.chain()).orElse(untracked);
     }
 
     /** Returns the problem with a block of an earlier run, or null if there is none. */

@@ -4,6 +4,7 @@ import io.otedama.accounting.CoinbaseClaims;
 import io.otedama.watch.outcome.LedgerReading.Balance;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -29,7 +30,9 @@ final class CoinbaseCoverage {
 
         Map<String, Long> claims = new HashMap<>(work);
         Map<String, Long> debts = new HashMap<>();
-        for (Balance balance : reading.balances()) {
+        // Coinbases pay no balances during a pause, which health reports by itself.
+        List<Balance> balances = reading.isPaused() ? List.of() : reading.balances();
+        for (Balance balance : balances) {
             claims.merge(balance.name(), balance.payable(), Long::sum);
             long notCarried = Math.max(0, balance.payable() - carried.getOrDefault(balance.name(), 0L));
             debts.put(balance.name(), notCarried + balance.immature());

@@ -5,6 +5,7 @@ import io.otedama.accounting.BlockShares;
 import io.otedama.accounting.CoinbaseClaims;
 import io.otedama.accounting.CoinbaseClaims.RecordedSplit;
 import io.otedama.accounting.Customers;
+import io.otedama.accounting.PayoutPause;
 import io.otedama.accounting.PendingWeights;
 import io.otedama.accounting.UnsettledWork;
 import io.otedama.ledger.AccountTable;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param debited what payments since the previous reading have taken from each account
  * @param unpaidWork null if it was not requested
  * @param coinbase the payments in the current job's coinbase; empty if it pays only the pool or the finder
+ * @param isPaused whether the operator or the pool has paused payouts
  * @param unassigned what upstream pools have paid that matches no work
  * @param overdueWork the unpaid work at upstream pools whose payment is overdue
  * @param customers the registered accounts, which may be newer than the rest
@@ -43,6 +45,7 @@ record LedgerReading(
         @Nullable UnpaidWork unpaidWork,
         DirectPayment direct,
         List<CoinbaseClaims.Payment> coinbase,
+        boolean isPaused,
         int immatureBlocks,
         long unassigned,
         UnsettledWork overdueWork,
@@ -107,6 +110,7 @@ record LedgerReading(
                 readsWork ? new UnpaidWork(PendingWeights.ofUnpaid(accounting), UnsettledWork.of(accounting)) : null,
                 accounting.schemes().direct(),
                 accounting.split(splitId).map(RecordedSplit::payments).orElse(List.of()),
+                PayoutPause.of(accounting).isPresent(),
                 immature.size(),
                 accounting.earnings().unassigned(),
                 UnsettledWork.overdue(accounting, nowMillis, minimumPayout),

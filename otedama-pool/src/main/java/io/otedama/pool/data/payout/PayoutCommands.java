@@ -294,7 +294,7 @@ public final class PayoutCommands extends CommandGroup {
                 "List each miner that the transaction pays, in one call or several. Exit code 1 if a miner is"
                         + " owed less, or this transaction is already recorded for that miner. For transactions of the"
                         + " pool's own wallet, use 'payout book'.",
-                "If a running pool pays from a wallet or in its coinbases, run 'payout hold' before you send the transaction.",
+                "If a running pool pays from a wallet or in its coinbases, run 'payout hold' before you send the transaction. With coinbases, also wait for the network's next block.",
                 "",
                 "Example:",
                 "  payout paid TXID ADDRESS=0.25",
