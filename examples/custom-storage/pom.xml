@@ -36,7 +36,7 @@
     <dependency>
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
-      <version>7.1.0</version>
+      <version>5.1.0</version>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
