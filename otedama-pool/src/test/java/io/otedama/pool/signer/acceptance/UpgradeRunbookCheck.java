@@ -241,6 +241,9 @@ class UpgradeRunbookCheck extends SignerFixture {
 
     private void assertNoWarningWasLogged() {
         assertThat(upgradedProcesses.stream().flatMap(process -> process.err().lines()))
+                // Newer JVMs warn about native access, which the runnable jar's manifest allows but a class path does
+                // not.
+                .filteredOn(line -> !line.startsWith("WARNING: "))
                 .filteredOn(line -> line.contains("WARN") || line.contains("ERROR"))
                 .allMatch(line -> line.contains(TRUE_ALARM));
     }
