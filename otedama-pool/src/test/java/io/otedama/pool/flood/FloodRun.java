@@ -63,8 +63,7 @@ final class FloodRun {
             for (int i = 0; i < waves; i++) {
                 Flood.Wave wave = flood.start(2);
                 if (i == waves / 2) {
-                    Hash256 found = miners.mineBlock();
-                    await().until(() -> pool.chain().block(found).isPresent());
+                    miners.mineBlock();
                 }
                 Hash256 tip = pool.chain().mineBlock().hash();
                 long startNs = System.nanoTime();

@@ -90,12 +90,25 @@ final class HonestMiners implements AutoCloseable {
         miners.forEach(miner -> submit(miner, solve(miner, false)));
     }
 
-    /** Submits a block, and returns its hash. */
-    synchronized Hash256 mineBlock() {
+    /**
+     * Returns once the node has a block of these miners. They try again if a stranger's share has extended the same tip first,
+     * because the pool submits no rival to its own block.
+     */
+    void mineBlock() {
+        Hash256 found;
+        do {
+            awaitWorkOn(pool.chain().tip().hash());
+            WorkUnit unit = submitBlock();
+            found = BlockHeader.parse(unit.header(), 0).hash();
+            await().until(() -> !pool.chain().tip().hash().equals(unit.job().previousBlock()));
+        } while (pool.chain().block(found).isEmpty());
+    }
+
+    private synchronized WorkUnit submitBlock() {
         Miner finder = miners.get(0);
         WorkUnit unit = solve(finder, true);
         submit(finder, unit);
-        return BlockHeader.parse(unit.header(), 0).hash();
+        return unit;
     }
 
     private WorkUnit solve(Miner miner, boolean isBlock) {
