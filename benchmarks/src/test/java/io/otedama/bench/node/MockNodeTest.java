@@ -11,7 +11,9 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
+import io.otedama.node.regtest.RegtestBlock;
 import io.otedama.node.rpc.CoinRpc;
+import io.otedama.node.rpc.HeaderState;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.NodeTemplate;
@@ -30,10 +32,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.zeromq.SocketType;
 import org.zeromq.ZContext;
 import org.zeromq.ZMQ;
@@ -96,14 +101,15 @@ class MockNodeTest {
         }
     }
 
-    @Test
-    void announcesNewBlocksOverZmq() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"hashblock", "rawblock"})
+    void announcesNewBlocksOverZmq(String topic) throws Exception {
         try (Fixture fixture = Fixture.of(0);
                 ZContext context = new ZContext()) {
             ZMQ.Socket subscriber = context.createSocket(SocketType.SUB);
             subscriber.setHandshakeIvl(2_000); // The library sometimes stalls in a handshake, and then repeats it.
             subscriber.setReceiveTimeOut(100);
-            subscriber.subscribe("hashblock");
+            subscriber.subscribe(topic);
             subscriber.connect(fixture.node().publishBlocks(LoopbackAddress.ANY_PORT));
 
             List<String> blocks = new ArrayList<>();
@@ -113,8 +119,24 @@ class MockNodeTest {
             } while (subscriber.recv() == null && blocks.size() < 3_000);
 
             assertThat(subscriber.hasReceiveMore()).isTrue();
-            assertThat(Hex.encode(subscriber.recv())).isIn(blocks);
+            byte[] body = subscriber.recv();
+            String announced =
+                    topic.equals("rawblock") ? RegtestBlock.parse(body).hash().toString() : Hex.encode(body);
+            assertThat(announced).isIn(blocks);
             assertThat(subscriber.recv()).as("the sequence number").hasSize(Integer.BYTES);
+        }
+    }
+
+    @Test
+    void firstTipHasTheAncestorsForAMedianTime() throws Exception {
+        try (Fixture fixture = Fixture.of(0)) {
+            HeaderState header = fixture.rpc().header(fixture.rpc().bestBlock()).orElseThrow();
+            for (int i = 0; i < 10; i++) {
+                header = fixture.rpc()
+                        .header(Objects.requireNonNull(header.previousBlock()))
+                        .orElseThrow();
+            }
+            assertThat(header.confirmations()).isEqualTo(11);
         }
     }
 

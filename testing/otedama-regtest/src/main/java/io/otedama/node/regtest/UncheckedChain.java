@@ -7,7 +7,6 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
-import io.otedama.chain.Sha256d;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Log;
 import io.otedama.internal.Timeouts;
@@ -32,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class UncheckedChain {
     private static final int MAIN_HEIGHT = 900_000;
     private static final int TEST_HEIGHT = 200;
+
+    /** With the first tip, these give a pool the eleven blocks from which it computes the median time past. */
+    private static final int FIRST_ANCESTORS = 10;
 
     /** How far every block is backdated, so that any timestamp a miner uses is valid. */
     private static final long AGE_SECONDS = 1_800;
@@ -135,8 +137,14 @@ public final class UncheckedChain {
         this.seed = seed;
         this.transactionCount = transactionCount;
         this.scriptBytes = scriptBytes;
-        this.nextTemplate = prepare((network.test() ? TEST_HEIGHT : MAIN_HEIGHT) + 1);
+        int firstTip = network.test() ? TEST_HEIGHT : MAIN_HEIGHT;
+        this.nextTemplate = prepare(firstTip + 1);
         this.template = preparedTemplate();
+        synchronized (chain.state()) {
+            for (int height = firstTip - FIRST_ANCESTORS; height < firstTip; height++) {
+                chain.state().tree().appendUnchecked(emptyBlock(chain.state(), height), height);
+            }
+        }
         newBlock();
     }
 
@@ -170,13 +178,7 @@ public final class UncheckedChain {
 
     /** Simulates a block from another miner: the tip advances and long polls return. */
     public void newBlock() {
-        chain.locked(s -> {
-            byte[] hash = Sha256d.of(("block " + seed + " " + nextHeight()).getBytes(StandardCharsets.US_ASCII))
-                    .toBytes();
-            hash[hash.length - 1] = 0; // Zero the most significant bytes, so that the hash looks like proof of work.
-            hash[hash.length - 2] = 0;
-            return advance(s, Hash256.ofInternal(hash));
-        });
+        chain.locked(s -> advance(s, emptyBlock(s, nextHeight())));
     }
 
     /** Simulates the arrival of transactions, each of which pushes another one out of the template. */
@@ -186,9 +188,9 @@ public final class UncheckedChain {
         }
     }
 
-    /** Calls the listener with the hash of every new tip. */
-    public void onNewTip(Consumer<Hash256> listener) {
-        chain.addListener((block, height) -> listener.accept(block.hash()));
+    /** Calls the listener with every new tip. */
+    public void onNewTip(Consumer<RegtestBlock> listener) {
+        chain.addListener((block, height) -> listener.accept(block));
     }
 
     /** Waits until the next template is built, so that building it does not disturb a measurement. */
@@ -215,7 +217,9 @@ public final class UncheckedChain {
             BlockHeader header = BlockHeader.parse(block, 0);
             synchronized (chain.state()) {
                 if (accept && header.previousBlock().equals(chain.tip().hash())) {
-                    chain.locked(s -> advance(s, header.hash()));
+                    RegtestBlock empty = emptyBlock(chain.state(), nextHeight());
+                    chain.locked(
+                            s -> advance(s, new RegtestBlock(empty.header(), header.hash(), empty.transactions())));
                 }
             }
             LOG.info("A block of {} bytes was submitted; the height is now {}", block.length, chain.height());
@@ -227,18 +231,22 @@ public final class UncheckedChain {
     }
 
     /** Advances the tip and returns the new template. Waits if blocks arrive faster than templates are built. */
-    private Template advance(ChainState state, Hash256 hash) {
+    private Template advance(ChainState state, RegtestBlock block) {
         int height = nextHeight();
+        state.tree().appendUnchecked(block, height);
+        template = preparedTemplate();
+        nextTemplate = prepare(height + 2);
+        template.minTime = block.time() + 1;
+        return template;
+    }
+
+    /** Returns a block on the tip that has neither transactions nor proof of work. */
+    private RegtestBlock emptyBlock(ChainState state, int height) {
         long time = state.nowSeconds() - AGE_SECONDS - 1;
         Hash256 parent = state.tip().height() == 0 ? Hash256.ZERO : state.tip().hash();
         BlockPlan plan = new BlockPlan(chain.consensus(), parent, height, List.of(), time, time, 0);
-        RegtestBlock empty = chain.forge()
+        return chain.forge()
                 .unsolved(plan, Scripts.anyoneCanSpend(), chain.consensus().version());
-        state.tree().appendUnchecked(new RegtestBlock(empty.header(), hash, empty.transactions()), height);
-        template = preparedTemplate();
-        nextTemplate = prepare(height + 2);
-        template.minTime = time + 1;
-        return template;
     }
 
     /** Returns the next template, building it on this thread unless another has already started. */
