@@ -216,8 +216,12 @@ start_gopool() { # BLOCK_EVERY
   printf 'rpc_user = "bench"\nrpc_pass = "bench"\n' >"$config/secrets.toml"
   # Its first backup can lock its database while it starts.
   printf '[backblaze_backup]\nkeep_local_copy = false\n' >"$config/services.toml"
-  # The load generator opens many connections from each address, for which it would be banned.
-  printf '[bans]\nreconnect_ban_threshold = 0\n' >"$config/policy.toml"
+  cat >"$config/policy.toml" <<TOML
+[bans]
+reconnect_ban_threshold = 0 # the load generator opens many connections from each address
+[mining]
+submit_process_inline = true # cheaper than its default, a queue to worker threads
+TOML
   cat >"$config/config.toml" <<TOML
 [node]
 payout_address = "$address"
