@@ -29,6 +29,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +129,18 @@ class MockNodeTest {
     }
 
     @Test
-    void firstTipHasTheAncestorsForAMedianTime() throws Exception {
+    void nodesThatStartInDifferentSecondsHaveTheSameFirstTip() throws Exception {
+        try (Fixture first = Fixture.of(0)) {
+            long startedSeconds = Instant.now().getEpochSecond();
+            org.awaitility.Awaitility.await().until(() -> Instant.now().getEpochSecond() > startedSeconds);
+            try (Fixture second = Fixture.of(0)) {
+                assertThat(second.rpc().bestBlock()).isEqualTo(first.rpc().bestBlock());
+            }
+        }
+    }
+
+    @Test
+    void firstTipHasTenAncestors() throws Exception {
         try (Fixture fixture = Fixture.of(0)) {
             HeaderState header = fixture.rpc().header(fixture.rpc().bestBlock()).orElseThrow();
             for (int i = 0; i < 10; i++) {

@@ -7,6 +7,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.chain.Sha256d;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Log;
 import io.otedama.internal.Timeouts;
@@ -32,7 +33,7 @@ public final class UncheckedChain {
     private static final int MAIN_HEIGHT = 900_000;
     private static final int TEST_HEIGHT = 200;
 
-    /** With the first tip, these give a pool the eleven blocks from which it computes the median time past. */
+    /** Some pools derive no coinbase-only job unless they can read the headers of the last eleven blocks. */
     private static final int FIRST_ANCESTORS = 10;
 
     /** How far every block is backdated, so that any timestamp a miner uses is valid. */
@@ -124,7 +125,7 @@ public final class UncheckedChain {
      * Creates the chain.
      *
      * @param network Bitcoin or Bitcoin regtest
-     * @param seed the same seed gives the same templates
+     * @param seed the same seed gives the same first tip and the same transactions
      * @param transactionCount the number of transactions in each template
      * @param scriptBytes extra witness bytes in each transaction, 0 to 252, to make blocks larger
      */
@@ -145,7 +146,8 @@ public final class UncheckedChain {
                 chain.state().tree().appendUnchecked(emptyBlock(chain.state(), height), height);
             }
         }
-        newBlock();
+        // A header's hash depends on the time, but the nodes of pools that work together must begin on the same tip.
+        advanceTo(Sha256d.of(("block " + seed + " " + firstTip).getBytes(StandardCharsets.US_ASCII)));
     }
 
     /**
@@ -217,9 +219,7 @@ public final class UncheckedChain {
             BlockHeader header = BlockHeader.parse(block, 0);
             synchronized (chain.state()) {
                 if (accept && header.previousBlock().equals(chain.tip().hash())) {
-                    RegtestBlock empty = emptyBlock(chain.state(), nextHeight());
-                    chain.locked(
-                            s -> advance(s, new RegtestBlock(empty.header(), header.hash(), empty.transactions())));
+                    advanceTo(header.hash());
                 }
             }
             LOG.info("A block of {} bytes was submitted; the height is now {}", block.length, chain.height());
@@ -228,6 +228,14 @@ public final class UncheckedChain {
 
     private int nextHeight() {
         return preparedTemplate().height - 1;
+    }
+
+    /** Advances the tip to a placeholder that is stored under this hash instead of its own. */
+    private void advanceTo(Hash256 hash) {
+        chain.locked(s -> {
+            RegtestBlock empty = emptyBlock(s, nextHeight());
+            return advance(s, new RegtestBlock(empty.header(), hash, empty.transactions()));
+        });
     }
 
     /** Advances the tip and returns the new template. Waits if blocks arrive faster than templates are built. */
