@@ -39,12 +39,14 @@ final class RegressionTable {
                     result -> result.thousands("startToFirstShareP50Micros")),
             new Row(
                     "start",
-                    "second new tip, until the last miner has work, ms",
-                    result -> result.thousands("secondTipToLastMinerP50Micros")),
+                    "first new tip, until the last miner has work, ms",
+                    result -> result.thousands("firstTipToLastMinerP50Micros")),
+            new Row("start", "second new tip, ms", result -> result.thousands("secondTipToLastMinerP50Micros")),
             new Row(
                     "start",
                     "first found block, until the last byte of `submitblock`, ms",
-                    result -> result.thousands("firstBlockToLastByteP50Micros")));
+                    result -> result.thousands("firstBlockToLastByteP50Micros")),
+            new Row("start", "second found block, ms", result -> result.thousands("secondBlockToLastByteP50Micros")));
 
     private RegressionTable() {}
 
