@@ -14,6 +14,7 @@ import { nextRun } from "./payout.js";
 import { DataTable } from "./table.js";
 
 const MAX_CHARGES = 20;
+const COINBASE_PAUSE = "New coinbases pay no earlier balances until you resume. Wait for the network's next block before you pay any by hand, because the coinbase of an earlier job may still pay them.";
 const WITHOUT_WALLET = {
   COINBASE: "Miners are paid directly in the coinbase. No wallet is configured, so you must pay any reward that a coinbase has no room for.",
   OPERATOR: "No wallet is configured, so you must pay miners manually. Nothing is owed at the moment.",
@@ -42,11 +43,11 @@ export function payoutsPanel({ balances, coin, hasScheme, hold, payout, unconfir
     ? [runStatus(payout, balances.nextPayout, coin), h("p", { class: "toolbar" }, runButtons(payout, balances.nextPayout, coin, commandButton, refresh), manualPayment),
       unconfirmedPayments(unconfirmed, coin, commandButton), unknownTransactions(payout, balances.restore, coin, commandButton)]
     : [hold ? h("p", { class: "trouble decision" }, "Payouts are ", withQuotations(hold.detail)) : withoutWallet(balances, coin, hasScheme),
-      (hold || manualPayment) && h("p", { class: "toolbar" }, hold ? releaseButton(commandButton) : pauseButton(commandButton), manualPayment)]);
+      (hold || manualPayment) && h("p", { class: "toolbar" }, hold ? releaseButton(commandButton) : pauseButton(commandButton, COINBASE_PAUSE), manualPayment)]);
 }
 
-function pauseButton(commandButton) {
-  return commandButton("Pause payouts", "hold", () => ({ text: "No new payments are made until you resume.", fields: [reasonField({ optional: true })] }));
+function pauseButton(commandButton, text) {
+  return commandButton("Pause payouts", "hold", () => ({ text, fields: [reasonField({ optional: true })] }));
 }
 
 function releaseButton(commandButton) {
@@ -85,7 +86,7 @@ function runButtons({ status, plan }, next, coin, commandButton, refresh) {
   const label = next.needsApproval || status.state === "AWAITING_APPROVAL" ? "Approve and pay" : "Pay now";
   return [
     plan.payees > 0 && approvalButton(label, coin, refresh),
-    pauseButton(commandButton)];
+    pauseButton(commandButton, "No new payments are made until you resume.")];
 }
 
 function unconfirmedPayments({ items, error }, coin, commandButton) {

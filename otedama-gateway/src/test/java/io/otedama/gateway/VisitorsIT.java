@@ -187,6 +187,13 @@ class VisitorsIT extends BrowserSession {
         page.awaitText("main", text -> text.contains("You must pay miners 50 BTC") && text.contains("payout paid"));
         assertThat(page.accessibilityViolations()).isEmpty();
         page.screenshot("visitor-operator-unpaid");
+
+        DashboardDialog pause = DashboardDialog.open(page, "hold");
+        assertThat(page.text(DashboardDialog.ROOT)).contains("Wait for the network's next block");
+        pause.finish();
+        page.awaitText("main", "Resume payouts");
+        DashboardDialog.open(page, "release").finish();
+        page.awaitText("main", "You must pay miners 50 BTC");
     }
 
     @Test
