@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures everything in the tables of docs/project/performance.md and writes one JSON file per measurement, the saturation curve as
-# a picture, and the tables. About two and a half hours; keep the host otherwise idle.
+# a picture, and the tables. About two hours; keep the host otherwise idle.
 #
 #   benchmarks/performance.sh [--quick] [OUTPUT_DIRECTORY] [STEP ...]
 #
