@@ -144,8 +144,8 @@ public record ServerProcess(List<Long> pids) {
             return Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
         } catch (IOException e) {
             if (pids.contains(pid)) {
-                throw new IllegalStateException(
-                        "process " + pid + " of the server cannot be read: " + e.getMessage(), e);
+                String problem = exists(pid) ? "cannot be read: " + e.getMessage() : "has exited";
+                throw new IllegalStateException("process " + pid + " of the server " + problem, e);
             }
             return "";
         }

@@ -60,6 +60,6 @@ class ServerProcessTest {
         long unusedPid = 4_194_305; // Higher than any process ID that Linux assigns.
         assertThat(Files.exists(Path.of("/proc/" + unusedPid))).isFalse();
         assertThatThrownBy(() -> new ServerProcess(List.of(unusedPid)).cpuNs())
-                .hasMessageContaining("process " + unusedPid);
+                .hasMessageContaining("process " + unusedPid + " of the server has exited");
     }
 }
