@@ -1,6 +1,7 @@
 package io.otedama.memory;
 
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Bytes that count against a {@link MemoryBudget} until they are released. A change takes the budget's lock, and growth may
@@ -42,15 +43,19 @@ public final class Lease {
      * Queues a task that holds this lease until it ends, because its input outlives the connection.
      *
      * @param queue returns false if it rejects the task, as this method then does
+     * @param task returns the step that publishes its result. That step no longer holds the lease, so whoever receives the result
+     *     can release the memory at once
      */
-    public boolean offer(Predicate<Runnable> queue, Runnable task) {
+    public boolean offer(Predicate<Runnable> queue, Supplier<Runnable> task) {
         budget.retain(this);
         boolean isQueued = queue.test(() -> {
+            Runnable publish;
             try {
-                task.run();
+                publish = task.get();
             } finally {
                 release();
             }
+            publish.run();
         });
         if (!isQueued) {
             release();

@@ -261,8 +261,8 @@ class MemoryBudgetTest {
         Lease lease = client.lease();
         List<Runnable> queue = new ArrayList<>();
         assertThat(lease.resize(10)).isTrue();
-        assertThat(lease.offer(queue::add, () -> {})).isTrue();
-        assertThat(lease.offer(task -> false, () -> {})).isFalse();
+        assertThat(lease.offer(queue::add, () -> () -> {})).isTrue();
+        assertThat(lease.offer(task -> false, () -> () -> {})).isFalse();
 
         client.leave();
         client.leave();
@@ -272,6 +272,23 @@ class MemoryBudgetTest {
 
         assertThat(lease.resize(1)).isFalse();
         assertThat(budget.usedBytes()).isZero();
+    }
+
+    @Test
+    void theReceiverOfATasksResultCanReleaseItsMemory() {
+        Lease lease = budget.trustedLease();
+        List<Runnable> queue = new ArrayList<>();
+        List<Long> usedAfterRelease = new ArrayList<>();
+        assertThat(lease.resize(10)).isTrue();
+        Runnable receiveResult = () -> {
+            lease.release();
+            usedAfterRelease.add(budget.usedBytes());
+        };
+
+        assertThat(lease.offer(queue::add, () -> receiveResult)).isTrue();
+        queue.get(0).run();
+
+        assertThat(usedAfterRelease).containsExactly(0L);
     }
 
     @Test

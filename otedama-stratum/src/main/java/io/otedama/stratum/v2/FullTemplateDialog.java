@@ -146,12 +146,12 @@ final class FullTemplateDialog extends DeclarationDialog {
         boolean queued = declaration.memory.offer(this::submitParse, () -> {
             try {
                 DeclaredJob job = task.call();
-                resumeOnLoop(declaration, d -> onParsed(d, job));
+                return resumeOnLoop(declaration, d -> onParsed(d, job));
             } catch (RejectedException e) {
-                resumeOnLoop(declaration, d -> reject(d, e.code, String.valueOf(e.getMessage())));
+                return resumeOnLoop(declaration, d -> reject(d, e.code, String.valueOf(e.getMessage())));
             } catch (Exception | Error e) {
                 log.error("declared job", "failed to parse a declared job", e);
-                resumeOnLoop(declaration, d -> reject(d, ErrorCodes.INTERNAL_ERROR, ""));
+                return resumeOnLoop(declaration, d -> reject(d, ErrorCodes.INTERNAL_ERROR, ""));
             }
         });
         if (!queued) {
@@ -180,11 +180,11 @@ final class FullTemplateDialog extends DeclarationDialog {
     }
 
     /**
-     * Continues on the event loop after a worker thread has finished. Does nothing if the miner has received a response
-     * in the meantime.
+     * Returns the last step of a worker thread, which continues on the event loop unless the miner has received a response in the
+     * meantime.
      */
-    private void resumeOnLoop(Declaration declaration, Consumer<Declaration> step) {
-        loopExecutor.execute(() -> {
+    private Runnable resumeOnLoop(Declaration declaration, Consumer<Declaration> step) {
+        return () -> loopExecutor.execute(() -> {
             if (!declaration.responded) {
                 step.accept(declaration);
             }
@@ -266,13 +266,13 @@ final class FullTemplateDialog extends DeclarationDialog {
         return rejectReason.contains(COINBASE_TOO_HIGH) ? ErrorCodes.INVALID_COINBASE_TX : ErrorCodes.INVALID_JOB;
     }
 
-    private void validateWithNode(Declaration declaration, DeclaredJob job, BlockTemplate tip) {
+    private Runnable validateWithNode(Declaration declaration, DeclaredJob job, BlockTemplate tip) {
         if (declaration.responded) {
-            return;
+            return () -> {};
         }
         try {
             Optional<String> rejection = blocks.refusalOf(job.proposal(tip));
-            resumeOnLoop(declaration, d -> {
+            return resumeOnLoop(declaration, d -> {
                 if (rejection.isPresent()) {
                     reject(d, errorCodeFor(rejection.get()), rejection.get());
                 } else {
@@ -282,7 +282,7 @@ final class FullTemplateDialog extends DeclarationDialog {
             });
         } catch (NodeException e) {
             log.warn("no judge", "cannot verify the transactions of a declared job: " + e.getMessage());
-            resumeOnLoop(declaration, d -> decideWithoutNode(d, job));
+            return resumeOnLoop(declaration, d -> decideWithoutNode(d, job));
         }
     }
 
