@@ -179,6 +179,15 @@ class StartScriptIT {
                 .isEqualTo(Runtime.version().feature() < 25);
     }
 
+    @Test
+    void anInstalledJavaLetsNettyAccessMemoryDirectly() throws Exception {
+        try (PoolProcess java = script(DISTRIBUTION.resolve("bin/otedama"), "-XshowSettings:properties -version")) {
+            assertThat(java.awaitExit()).as(java.err()).isZero();
+            assertThat(java.err().contains("sun.misc.unsafe.memory.access = allow"))
+                    .isEqualTo(Runtime.version().feature() >= 23);
+        }
+    }
+
     /** Returns the options with which the script starts Java for a command in the test's directory, without running it. */
     private String jvmFlags(String javaOptions, String... arguments) throws Exception {
         String options = javaOptions + " -XX:+PrintCommandLineFlags -version";
@@ -198,7 +207,7 @@ class StartScriptIT {
         Stream.concat(
                         Files.readAllLines(DISTRIBUTION.resolve("jvm.options")).stream(),
                         Files.readAllLines(DISTRIBUTION.resolve("jvm-small.options")).stream())
-                .filter(line -> line.startsWith("-") && !line.matches(".*(IgnoreUnrecognized|TrimNativeHeap).*"))
+                .filter(line -> line.startsWith("-") && !line.matches(".*(IgnoreUnrecognized|TrimNativeHeap|unsafe).*"))
                 .forEach(command::add);
         command.add("-version");
 
