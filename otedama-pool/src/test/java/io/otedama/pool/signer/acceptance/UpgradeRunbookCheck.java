@@ -241,9 +241,6 @@ class UpgradeRunbookCheck extends SignerFixture {
 
     private void assertNoWarningWasLogged() {
         assertThat(upgradedProcesses.stream().flatMap(process -> process.err().lines()))
-                // Newer JVMs warn about native access, which the runnable jar's manifest allows but a class path does
-                // not.
-                .filteredOn(line -> !line.startsWith("WARNING: "))
                 .filteredOn(line -> line.contains("WARN") || line.contains("ERROR"))
                 .allMatch(line -> line.contains(TRUE_ALARM));
     }
@@ -282,7 +279,11 @@ class UpgradeRunbookCheck extends SignerFixture {
     }
 
     private PoolProcess upgraded(String... command) {
-        PoolProcess process = track(PoolProcess.start(PoolMain.class, configured(command)));
+        List<String> java = PoolProcess.java();
+        java.add("--enable-native-access=ALL-UNNAMED"); // As the runnable jar's manifest does.
+        java.add(PoolMain.class.getName());
+        java.addAll(List.of(configured(command)));
+        PoolProcess process = track(PoolProcess.startProgram(java));
         upgradedProcesses.add(process);
         return process;
     }
