@@ -35,7 +35,15 @@ record WalletCapabilities(String signMethod, boolean testsMempoolAccept, boolean
             "listtransactions",
             "lockunspent",
             "sendrawtransaction");
-    private static final List<String> REQUIRED_OPTIONS = List.of("changePosition", "feeRate", "subtractFeeFromOutputs");
+
+    /**
+     * Each option with its synonyms. After version 32, Bitcoin Core's help lists only the last name, but the daemon accepts both.
+     * {@code fee_rate} is no synonym, because it has another unit.
+     */
+    private static final List<List<String>> REQUIRED_OPTIONS = List.of(
+            List.of("changePosition", "change_position"),
+            List.of("feeRate"),
+            List.of("subtractFeeFromOutputs", "subtract_fee_from_outputs"));
 
     /**
      * Reads the daemon's help. If that is unavailable or forbidden, assumes a current daemon.
@@ -60,7 +68,9 @@ record WalletCapabilities(String signMethod, boolean testsMempoolAccept, boolean
             missing.add(SIGN);
         }
         if (methods.contains(FUND)) {
-            REQUIRED_OPTIONS.stream().filter(o -> !options.contains(o)).forEach(o -> missing.add(FUND + " with " + o));
+            REQUIRED_OPTIONS.stream()
+                    .filter(names -> names.stream().noneMatch(options::contains))
+                    .forEach(names -> missing.add(FUND + " with " + names.get(0)));
         }
         if (!missing.isEmpty()) {
             throw new WalletException(
