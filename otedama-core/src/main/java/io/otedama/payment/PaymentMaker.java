@@ -166,6 +166,7 @@ final class PaymentMaker {
             if (isTooLarge(transaction)) {
                 onRejected(search, batch, new PaymentTooLargeException("the payment is too large for one transaction"));
             } else {
+                broadcastCheck.comparison().cancelledPayments().requireConflictsWith(transaction.inputs(), open);
                 pay(batch, transaction, reservation);
                 search.made(batch);
                 returnWithheldFees(search, batch);

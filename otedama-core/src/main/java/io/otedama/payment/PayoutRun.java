@@ -571,14 +571,14 @@ public final class PayoutRun implements PoolComponent {
 
     /**
      * Declares that wallet transactions were not payouts of this pool, leaving all balances unchanged. A manual payment
-     * stays as it was recorded. Also accepts the id of a lost block, whose miners are then paid anyway, and of a
-     * payment that the wallet lacks.
+     * stays as it was recorded. Also accepts the id of a lost block, whose miners are then paid anyway, of a
+     * payment that the wallet lacks, and of a cancelled transaction whose inputs the wallet cannot spend.
      *
      * @param transactions the ids; empty for all unrecorded transactions and wrongly recorded payments that currently
      *     hold payouts
      * @param reason stored in the journal
-     * @return the status after the round; fails if one is not waiting for a decision, or the list is empty and only
-     *     lost blocks are waiting
+     * @return the status after the round; fails if one is not waiting for a decision, if one is a cancelled payment
+     *     that has returned, or if the list is empty and only lost blocks are waiting
      */
     public CompletableFuture<PayoutStatus> ignoreSends(List<Hash256> transactions, String reason) {
         return recorded(

@@ -109,6 +109,7 @@ public interface Wallet {
     /**
      * Like {@link #prepare(TransactionPlan)}, but includes these UTXOs if they are still spendable. The pool passes the inputs
      * of cancelled payments, so that a cancelled transaction and its replacement cannot both confirm. The default ignores them.
+     * The pool does not send a transaction that spends no input of a cancelled one which is still valid.
      */
     default PreparedTransaction prepare(TransactionPlan plan, Set<TxOutPoint> spendFirst) {
         return prepare(plan);

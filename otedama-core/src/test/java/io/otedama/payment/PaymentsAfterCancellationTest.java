@@ -1,14 +1,21 @@
 package io.otedama.payment;
 
+import static io.otedama.testkit.Issues.raised;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Hash256;
+import io.otedama.health.HealthCode;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.payment.context.PaymentTransactions;
+import io.otedama.spi.TxOutPoint;
 import io.otedama.testkit.FakeTransaction;
 import io.otedama.testkit.FakeWallet;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -17,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A payment to two miners has left the mempool and was abandoned, but another node may still mine it. */
 @Timeout(60)
@@ -72,6 +80,10 @@ class PaymentsAfterCancellationTest {
 
     private void mineAbandonedInsteadOf(Hash256 rival) {
         rig.wallet.reorgOut(rival, false);
+        mineAbandoned();
+    }
+
+    private void mineAbandoned() {
         rig.wallet.abandoned.clear();
         assertThat(rig.wallet.broadcast(abandoned.raw(), abandoned.txid()).isSuccess())
                 .isTrue();
@@ -118,6 +130,88 @@ class PaymentsAfterCancellationTest {
         mineAbandonedInsteadOf(withdrawal);
 
         assertThat(List.of(rig.received(1), rig.received(2))).containsOnly(OWED);
+    }
+
+    @Test
+    void payoutsWaitUntilTheyCanSpendACancelledInput() {
+        cancel();
+        List<TxOutPoint> inputs = PaymentTransactions.inputs(abandoned);
+        rig.wallet.lock(inputs);
+
+        String reason = rig.dueRound().reason();
+
+        assertThat(rig.wallet.transactions()).isEmpty();
+        assertThat(reason).contains(inputs.get(0).toString(), "lockunspent", "payout ignore " + abandoned.txid());
+        var waiting = raised(HealthCode.CANCELLED_PAYMENT_MAY_CONFIRM, rig.run::health);
+
+        rig.wallet.unlock(inputs);
+        assertThat(rig.wallet.hasLocks()).isFalse();
+        rig.settle(2);
+        waiting.assertEnded();
+    }
+
+    /** The wait can last for days, and a signer counts what it signs. */
+    @Test
+    void nothingIsSignedWhileTheOperatorLocksTheCancelledInputs() {
+        cancel();
+        rig.wallet.lock(PaymentTransactions.inputs(abandoned));
+        rig.wallet.changeProcess();
+        List<TxOutPoint> signed = new ArrayList<>();
+        rig.wallet.announcesLocks = true;
+        rig.round();
+        assertThat(rig.wallet.announceLocks(signed::addAll)).isTrue();
+
+        var round = CompletableFuture.supplyAsync(rig::dueRound);
+        await().until(() -> {
+            rig.clock.advance(Duration.ofSeconds(5)); // A new lock may be another payer's.
+            return round.isDone();
+        });
+
+        assertThat(rig.run.health().code()).isEqualTo("CANCELLED_PAYMENT_MAY_CONFIRM");
+        assertThat(signed).isEmpty();
+    }
+
+    /** The input may be in a former wallet whose keys are lost. */
+    @Test
+    void theOperatorCanAcceptTheRiskAndStillLearnsOfAReturn() {
+        cancel();
+        rig.wallet.lock(PaymentTransactions.inputs(abandoned));
+
+        rig.runCommand(run -> run.ignoreSends(List.of(), "all that is waiting"));
+        rig.dueRound();
+        assertThat(rig.wallet.transactions()).isEmpty();
+
+        rig.runCommand(run -> run.ignoreSends(List.of(abandoned.txid()), "the keys are lost"));
+        rig.settle(2);
+
+        mineAbandoned();
+        assertThat(rig.dueRound().reason()).contains("payout book " + abandoned.txid());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCancelledPaymentThatHasReturnedCannotBeIgnored(boolean isNamed) {
+        cancel();
+        mineAbandoned();
+        List<Hash256> selection = isNamed ? List.of(abandoned.txid()) : List.of();
+
+        assertThatThrownBy(() -> rig.runCommand(run -> run.ignoreSends(selection, "not a payout")))
+                .hasMessageContainingAll("paid twice", "payout book " + abandoned.txid());
+
+        rig.runCommand(run -> run.bookSends(selection));
+        rig.settle(2);
+    }
+
+    /** Such a transaction cannot be booked, so ignoring it is the last step of booking it by hand. */
+    @Test
+    void aReturnedPaymentWithUnknownPayeesCanBeIgnored() {
+        cancel();
+        mineAbandoned();
+        rig.wallet.payeesUnknown.add(abandoned.txid());
+
+        PayoutStatus status = rig.runCommand(run -> run.ignoreSends(List.of(abandoned.txid()), "reviewed"));
+
+        assertThat(status.explained()).isOne();
     }
 
     /** Every wallet call fails from the moment the cancellation is durable. */

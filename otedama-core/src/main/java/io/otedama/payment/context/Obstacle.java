@@ -95,8 +95,9 @@ public enum Obstacle {
                     + PAYOUT_CANCEL.command().coin(chain) + " to return the amounts to the miners' balances."),
     CANCELLED_MAY_CONFIRM(
             HealthCode.CANCELLED_PAYMENT_MAY_CONFIRM,
-            "Wait for the next blocks to confirm the transaction that created that input. If it has left the mempool,"
-                    + " rebroadcast it, or abandon it in the wallet."),
+            "If the transaction that created that input is unconfirmed, wait for the next blocks; if it has left the"
+                    + " mempool, rebroadcast it, or abandon it in the wallet. Otherwise unlock or spend the input, as"
+                    + " the detail says."),
     OTHER_WALLET(
             HealthCode.PAYMENT_FROM_OTHER_WALLET,
             "Configure that wallet until the payment is final, and " + Reload.advice() + "."),

@@ -1,5 +1,7 @@
 package io.otedama.payment.repair;
 
+import static io.otedama.operation.Operation.PAYOUT_IGNORE;
+
 import io.otedama.chain.Hash256;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.PaymentBook.Payment;
@@ -14,6 +16,7 @@ import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletTransaction;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +28,8 @@ import java.util.Set;
 /**
  * Keeps the payees of a cancelled payment from being paid twice. Other nodes, or a restored wallet, may still have its
  * transaction and broadcast it. The next payment therefore spends its inputs, so that at most one of the two can
- * confirm. A further payment would not conflict with it, and has to wait until that one is final.
+ * confirm. A further payment would not conflict with it, and has to wait until that one is final. If the wallet cannot
+ * spend those inputs, payouts wait until it can, or until the operator {@linkplain #acceptRisk accepts the risk}.
  *
  * <p>The cancelled transactions come from the journal and from the wallet, because a restored or pruned journal may
  * lack them. Confined to the payment thread.
@@ -52,6 +56,9 @@ public final class CancelledPaymentGuard {
      * remaining inputs, because the old branch could return.
      */
     private final Set<Hash256> invalidated = RecentMap.set(MAX_TRANSACTIONS);
+
+    /** Whether the operator has accepted the risk, for the transactions that the journal has been searched for. */
+    private final Map<Hash256, Boolean> riskAccepted = RecentMap.byAge(MAX_TRANSACTIONS);
 
     private boolean isJournalRead;
 
@@ -83,7 +90,8 @@ public final class CancelledPaymentGuard {
         loadAbandoned();
         Set<TxOutPoint> spentByOpen = PaymentTransactions.inputs(open);
         Set<TxOutPoint> toSpend = new HashSet<>();
-        states(open).forEach((txid, state) -> {
+        Map<Hash256, TransactionState> states = states(open);
+        states.forEach((txid, state) -> {
             List<TxOutPoint> inputs = pending.getOrDefault(txid, List.of());
             if (invalidated.contains(txid)) {
                 inputs.stream().limit(MAX_INPUTS_PER_TRANSACTION).forEach(toSpend::add);
@@ -92,7 +100,75 @@ public final class CancelledPaymentGuard {
                 toSpend.addAll(spendableInputs(txid, inputs));
             }
         });
+        // Checking only the prepared payment would sign one in each round of a long wait.
+        if (states.values().stream().anyMatch(CancelledPaymentGuard::isValidButUnsent)) {
+            requireConflicts(states, usable(toSpend));
+        }
         return toSpend;
+    }
+
+    private List<TxOutPoint> usable(Set<TxOutPoint> utxos) {
+        Set<TxOutPoint> locked = context.wallet().lockedByOthers();
+        return utxos.stream()
+                .filter(utxo -> !locked.contains(utxo) && context.wallet().owns(List.of(utxo)))
+                .toList();
+    }
+
+    /**
+     * Verifies the inputs of a prepared payment, because a wallet skips the {@link #inputsToSpend} that it cannot spend.
+     *
+     * @throws PaymentsWaitException if a cancelled transaction could confirm beside that payment
+     */
+    public void requireConflictsWith(List<TxOutPoint> spent, List<Payment> open) {
+        requireConflicts(states(open), spent);
+    }
+
+    /** A transaction that lacks an input is exempt, because there may be nothing left that a payment could spend. */
+    private void requireConflicts(Map<Hash256, TransactionState> states, Collection<TxOutPoint> spent) {
+        states.forEach((txid, state) -> {
+            List<TxOutPoint> inputs = pending.getOrDefault(txid, List.of());
+            if (isValidButUnsent(state)
+                    && !inputs.isEmpty()
+                    && Collections.disjoint(inputs, spent)
+                    && !isRiskAccepted(txid)) {
+                throw new PaymentsWaitException(
+                        Obstacle.CANCELLED_MAY_CONFIRM,
+                        "the cancelled transaction " + txid + " could still confirm and pay its miners twice, because"
+                                + " the wallet does not spend its input " + inputs.get(0)
+                                + ". If that is locked, release it with lockunspent true, or with thaw on Monero."
+                                + " Otherwise spend it yourself, from the wallet that has it. If you cannot, accept"
+                                + " the risk with "
+                                + PAYOUT_IGNORE
+                                        .command(txid)
+                                        .with("--reason", "input-unspendable")
+                                        .coin(context.ledger().network()));
+            }
+        });
+    }
+
+    /** Returns those of the transactions that are cancelled, and in neither the chain nor the mempool, but still valid. */
+    List<Hash256> stillValid(List<Hash256> txids) {
+        loadJournal();
+        loadAbandoned();
+        Map<Hash256, TransactionState> states = states(context.ledger().open());
+        states.values().removeIf(state -> !isValidButUnsent(state));
+        return txids.stream().filter(states::containsKey).toList();
+    }
+
+    /** Records the operator's decision to pay without a conflict. The transaction still holds payouts if it returns. */
+    void acceptRisk(Hash256 txid, String reason) {
+        riskAccepted.remove(txid);
+        context.ledger().recordIgnored(riskNoteId(txid), reason);
+    }
+
+    private boolean isRiskAccepted(Hash256 txid) {
+        return riskAccepted.computeIfAbsent(
+                txid, id -> context.ledger().history().ignoredIds().contains(riskNoteId(id)));
+    }
+
+    /** Differs from the ids of the notes that explain a transaction. */
+    private static Hash256 riskNoteId(Hash256 txid) {
+        return WithdrawalNotes.noteId(WithdrawalNotes.remainderNoteId(txid));
     }
 
     private static void requireNoRival(Hash256 txid, boolean hasRival) {
@@ -110,7 +186,7 @@ public final class CancelledPaymentGuard {
                 .filter(input -> !awaitsConfirmation(input.txid()))
                 .limit(MAX_INPUTS_PER_TRANSACTION)
                 .toList();
-        if (spendable.isEmpty() && !inputs.isEmpty()) {
+        if (spendable.isEmpty() && !inputs.isEmpty() && !isRiskAccepted(txid)) {
             throw new PaymentsWaitException(
                     Obstacle.CANCELLED_MAY_CONFIRM,
                     "the cancelled transaction " + txid
@@ -182,6 +258,10 @@ public final class CancelledPaymentGuard {
 
     private static boolean isLive(TransactionState state) {
         return state.status() == Status.CONFIRMED || state.status() == Status.IN_MEMPOOL;
+    }
+
+    private static boolean isValidButUnsent(TransactionState state) {
+        return state.status() == Status.UNKNOWN;
     }
 
     private void loadJournal() {

@@ -10,6 +10,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.payment.repair.ConfirmedPaymentCheck.Discrepancy;
@@ -315,13 +316,13 @@ public final class OperatorDecisions {
 
     /**
      * Declares that transactions were not payouts, that a manual payment was recorded correctly, that a lost block is
-     * paid anyway, or that the wallet may lack a payment. It also ends the report of an outflow. Outflows, lost blocks
-     * and missing payments must be named explicitly.
+     * paid anyway, that the wallet may lack a payment, or that payouts need not conflict with a cancelled transaction. It
+     * also ends the report of an outflow. All but the first two must be named explicitly.
      *
      * @param txids the ids; empty for all unrecorded transactions and wrongly recorded payments
      * @return how many were ignored
-     * @throws PoolException if an id is not waiting for a decision, or {@code txids} is empty and only lost blocks are
-     *     waiting
+     * @throws PoolException if an id is not waiting for a decision, a cancelled payment has returned, or {@code txids} is
+     *     empty and only lost blocks are waiting
      */
     public int ignore(List<Hash256> txids, String reason) {
         List<BlockBook.Entry> lost = blocksNotInChain.find();
@@ -353,13 +354,18 @@ public final class OperatorDecisions {
         Map<Hash256, Long> unbookedFees = new HashMap<>();
         List<WalletSend> unrecorded = findUnrecorded();
         handled.addAll(sends.dismissOutflows(txids, reason)); // That may have been their first sight.
-        for (WalletSend send : choose(unrecorded, txids, handled)) {
+        List<Hash256> stillValid = cancelledPayments.stillValid(txids);
+        handled.addAll(stillValid);
+        List<WalletSend> selected = choose(unrecorded, txids, handled);
+        requireNoReturnedPayment(unrecorded, selected);
+        for (WalletSend send : selected) {
             if (send.payeesUnknown()) { // Ignoring it is the last step of booking it by hand.
                 canceller.requireNoneDue(account -> true);
                 unbookedFees.put(send.txid(), unbookedFee(send.txid()));
             }
             chosen.add(send.txid());
         }
+        stillValid.forEach(txid -> cancelledPayments.acceptRisk(txid, reason));
         if (txids.isEmpty() && chosen.isEmpty() && !lost.isEmpty()) {
             throw new PoolException(
                     "no transaction is waiting to be booked or ignored, and a lost block must be named explicitly: "
@@ -376,6 +382,25 @@ public final class OperatorDecisions {
             ledger.recordPoolFee(txid, unbookedFees.getOrDefault(txid, 0L));
         }
         return handled.size();
+    }
+
+    /**
+     * The cancellation has returned such a payment's amounts to the balances. A manual payment, which has no inputs in the
+     * journal, is exempt: its booking may have been undone because it was no payout.
+     */
+    private void requireNoReturnedPayment(List<WalletSend> unrecorded, List<WalletSend> selected) {
+        Map<Hash256, List<TxOutPoint>> cancelled = ledger.history().cancelledTransactions();
+        for (WalletSend send : selected) {
+            if (!send.payeesUnknown()
+                    && !cancelled.getOrDefault(send.txid(), List.of()).isEmpty()) {
+                PrintedCommand remedy = sends.ofRestore(unrecorded).contains(send)
+                        ? LEDGER_RECONCILE.command()
+                        : PAYOUT_BOOK.command(send.txid());
+                throw new PoolException("nothing more was ignored: transaction " + send.txid()
+                        + " is a cancelled payment that has returned, and its miners would be paid twice; run "
+                        + remedy.coin(ledger.network()) + " instead");
+            }
+        }
     }
 
     /** Returns the part of a manual payment's transaction fee that its payees did not bear; 0 for any other transaction. */
