@@ -24,6 +24,9 @@ class WalletChangeTest {
 
             rig.treasury().operatorLedger().apply(new PayoutHoldAction(true, "changing the wallet"));
             assertThat(rig.issue("PAYMENTS_UNTRACKED")).as("during a pause").isNotNull();
+            assertThat(rig.issue("PAYMENTS_PAUSED"))
+                    .extracting(Trouble::component)
+                    .isEqualTo("payments");
             rig.treasury().operatorLedger().apply(new PayoutHoldAction(false, ""));
 
             rig.hasWallet = true;

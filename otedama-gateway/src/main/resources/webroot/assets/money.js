@@ -30,7 +30,8 @@ export function payoutsPage(context) {
 async function fetchHold(context, coin) {
   const name = coin?.merged ? "payments " + coin.ticker : "payments";
   const { components } = await get(HEALTH_PATH, context.signal);
-  return components.find(({ component, code }) => component === name && ["PAYMENTS_HELD_BY_POOL", "PAYMENTS_PAUSED"].includes(code));
+  return components.filter(({ component }) => component === name).flatMap((payments) => [payments, ...payments.parts])
+    .find(({ code }) => ["PAYMENTS_HELD_BY_POOL", "PAYMENTS_PAUSED"].includes(code));
 }
 
 /** An action in one panel refreshes all. */

@@ -600,10 +600,14 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     private @Nullable ComponentHealth walletlessHealth() {
         ComponentHealth untracked = untrackedPayments.get();
-        boolean isUntracked = untracked != null && untracked.status() != ComponentHealth.Status.UP;
-        // The operator knows of their own pause, so it must not hide another issue.
-        Optional<PayoutPause> pause = PayoutPause.of(accounting).filter(found -> found.isByPool() || !isUntracked);
-        return PayoutHolds.health(pause, coin.chain()).orElse(untracked);
+        ComponentHealth hold =
+                PayoutHolds.health(PayoutPause.of(accounting), coin.chain()).orElse(null);
+        if (hold == null || untracked == null || untracked.status() == ComponentHealth.Status.UP) {
+            return hold == null ? untracked : hold;
+        }
+        // A component without a cause of its own reports the issue of each part.
+        return ComponentHealth.degraded(hold.component(), hold.detail() + "; " + untracked.detail())
+                .withParts(List.of(untracked.named("pending"), hold.named("hold")));
     }
 
     /** Returns the problem with a block of an earlier run, or null if there is none. */
