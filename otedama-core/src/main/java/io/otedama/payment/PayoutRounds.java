@@ -274,33 +274,37 @@ final class PayoutRounds {
     }
 
     /**
-     * A pause stops only new payments and can last for days, so it must not hide a problem with those that are out. The order is the
-     * same as without a pause: a conflict comes before an unknown transaction, which may be its cause.
+     * A hold stops only new payments and can last for days, so it must not hide a problem with those that are out. The order is the
+     * same as without a hold: a conflict comes before an unknown transaction, which may be its cause. The operator's pause yields
+     * its code to the problem, whereas the pool's hold is a problem itself.
      */
     private Occurrence withPaymentProblems(Occurrence hold, Optional<Occurrence> conflict) {
-        if (hold.obstacle() != Obstacle.OPERATOR) {
-            return hold;
-        }
         // A busy wallet's remedy says that payouts resume by themselves.
         return conflict.filter(found -> found.obstacle() != Obstacle.WALLET_BUSY)
-                .or(this::overdueSends)
+                .or(this::differenceFromWallet)
                 .or(() -> stuck)
-                .map(problem -> problem.obstacle().withDetail(join(hold.detail(), problem.detail())))
+                .map(problem -> hold.obstacle() == Obstacle.OPERATOR
+                        ? problem.obstacle().withDetail(hold.and(problem).detail())
+                        : hold.and(problem))
                 .orElse(hold);
     }
 
-    private Optional<Occurrence> overdueSends() {
-        if (broadcastCheck.comparison().sends().isDecisionOverdue()
-                && !ledger.restore().isUnreconciled()) {
-            try {
-                broadcastCheck.comparison().checkForPending();
-            } catch (PaymentsHeldException e) {
-                return Optional.of(e.obstacle().withDetail(String.valueOf(e.getMessage())));
-            } catch (PoolException e) {
-                return Optional.empty(); // The funds check reports a wallet that cannot be read.
-            }
+    /** Compares wallet and journal as a run would, but leaves the operator time to book a manual payment. */
+    private Optional<Occurrence> differenceFromWallet() {
+        if (ledger.restore().isUnreconciled()) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        try {
+            broadcastCheck.comparison().checkForPending();
+            return Optional.empty();
+        } catch (PaymentsHeldException e) {
+            SendsNotInJournal sends = broadcastCheck.comparison().sends();
+            return sends.anyUnrecorded().isEmpty() || sends.isDecisionOverdue()
+                    ? Optional.of(e.obstacle().withDetail(String.valueOf(e.getMessage())))
+                    : Optional.empty();
+        } catch (PoolException e) {
+            return Optional.empty(); // The funds check reports a wallet that cannot be read.
+        }
     }
 
     /** See {@link PayoutRun#lacksSigningKeys}. */

@@ -4,12 +4,14 @@ import static io.otedama.testkit.Issues.raised;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.accounting.SafetyHold;
 import io.otedama.chain.Hash256;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.WalletBehindException;
 import io.otedama.payment.context.PaymentTransactions;
+import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import java.nio.file.FileSystemException;
@@ -212,6 +214,50 @@ class PayoutHealthTest {
         assertThat(rig.run.health().code()).isEqualTo(problem.name());
         assertThat(status.state()).isEqualTo(PayoutStatus.State.HELD);
         assertThat(status.reason()).startsWith("held by the operator: audit").contains("payment 1");
+    }
+
+    @Test
+    void thePoolsHoldNamesTheProblemOfAnOpenPayment() {
+        rig.dueRound();
+        rig.wallet.restart();
+        rig.wallet.spendElsewhere(PaymentTransactions.inputs(rig.pendingTransaction()));
+        assertThat(rig.run.rounds().operatorHold().place(SafetyHold.LEDGER_DIVERGED))
+                .isTrue();
+
+        rig.round();
+
+        assertThat(rig.run.health().code()).isEqualTo("PAYMENTS_HELD_BY_POOL");
+        assertThat(rig.run.health().detail()).contains("ledger verify", "an input of payment 1");
+    }
+
+    @Test
+    void aPauseDoesNotHideThatTheWalletLacksAPayment() throws Exception {
+        rig.bootWithNewestRules();
+        rig.settle(1);
+        rig.run.hold("restoring the wallet");
+        rig.wallet.forgotten.add(rig.wallet.transactions().get(0).txid());
+
+        assertThat(rig.round().reason()).startsWith("held by the operator: restoring the wallet");
+        var lacking = raised(HealthCode.WALLET_LACKS_PAYMENTS, rig.run::health);
+
+        rig.wallet.forgotten.clear();
+        rig.round();
+        lacking.assertEnded();
+        assertThat(rig.run.health().code()).isEqualTo("PAYMENTS_PAUSED");
+    }
+
+    @Test
+    void aManualPaymentDuringAPauseIsReportedOnlyOnceItsBookingIsOverdue() {
+        rig.run.hold("paying by hand");
+        rig.round();
+        rig.sendExternally(1, 7_000);
+
+        rig.round();
+        assertThat(rig.run.health().code()).isEqualTo("PAYMENTS_PAUSED");
+
+        rig.clock.advance(SendsNotInJournal.BOOKING_TIME);
+        rig.round();
+        assertThat(rig.run.health().code()).isEqualTo("PAYMENTS_UNBOOKED");
     }
 
     /** New payments are still made. */
