@@ -257,8 +257,8 @@ public final class Accounts {
     }
 
     /**
-     * Records that all contacts of these accounts have been warned of the address changes in these versions. Blocks until that is
-     * durable.
+     * Records that all contacts of these accounts have been warned of the address changes in these versions. A late warning
+     * restarts the address delay. Blocks until that is durable.
      */
     @Internal
     public void recordWarnings(List<RegisteredAccount> described) {

@@ -174,6 +174,7 @@ class SelfServiceTest {
         assertThat(rig.accounts().addressChanges("alice")).containsKey(BTC);
 
         rig.accounts().recordWarnings(warned);
+        rig.engine.clock.advance(ADDRESS_DELAY);
         assertPaidAt(NEW);
         rig.put(exported.withFee(2));
     }
@@ -183,12 +184,48 @@ class SelfServiceTest {
         setContacts("mail");
         change(payingTo(NEW));
         Map<String, AddressChange> pending = rig.accounts().addressChanges("alice");
+        rig.engine.clock.advance(Duration.ofMinutes(5));
 
         rig.accounts().recordWarnings(currentVersion());
 
         assertThat(rig.accounts().addressChanges("alice")).isEqualTo(pending);
         rig.engine.clock.advance(ADDRESS_DELAY);
         assertPaidAt(NEW);
+        rig.close();
+        assertThat(rig.events(PoolEvent.PayoutAddressChanged.class)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {7, 59, 600})
+    void aLateWarningRestartsTheDelayAndAnnouncesItsNewEnd(int minutesLate) {
+        setContacts("mail");
+        change(payingTo(THIEFS));
+        rig.engine.clock.advance(Duration.ofMinutes(minutesLate));
+        long end = rig.engine.clock.epochMillis() + ADDRESS_DELAY.toMillis();
+
+        rig.accounts().recordWarnings(currentVersion());
+        rig.engine.clock.advance(ADDRESS_DELAY.minusSeconds(1));
+        rig.accounts().recordWarnings(currentVersion());
+
+        assertThat(rig.accounts().addressChanges("alice"))
+                .isEqualTo(Map.of(BTC, new AddressChange(Payout.to(OLD).payTo(), end)));
+        rig.accounts().revokeOwner("alice").join();
+        assertPaidAt(OLD);
+        rig.close();
+        assertThat(rig.events(PoolEvent.PayoutAddressChanged.class).get(1).effectiveMillis())
+                .isEqualTo(end);
+    }
+
+    @Test
+    void aLateWarningDoesNotMakeTheAddressInABackupTrusted() {
+        setContacts("mail");
+        rig.put(payingTo(NEW));
+        restoreAfter(ADDRESS_DELAY.multipliedBy(2));
+
+        rig.accounts().recordWarnings(currentVersion());
+        rig.put(payingTo(OLD));
+
+        assertThat(rig.accounts().addressChanges("alice")).containsKey(BTC);
     }
 
     @Test

@@ -42,7 +42,7 @@ export function addressChangeAlert({ addressChange: { previous, effectiveAt, awa
   const ticker = sanitize(coin.ticker);
   return h("div", { class: "trouble address-change" },
     h("p", null, h("strong", null, "New " + ticker + " payout addresses take effect on " + dateTime(effectiveAt) + "."), " No " + ticker + " is paid or settled until then.",
-      awaitsWarning && " They also wait until the warning about them has reached every contact under Alerts, or the operator approves them."),
+      awaitsWarning && " They also wait until the warning about them has reached every contact under Alerts, or the operator approves them. A late warning restarts the delay."),
     payTo.length > 0 ? [h("p", null, h("strong", null, "It will then be paid to:")), addressList(payTo, coin)] : h("p", null, h("strong", null, "The account will then have no payout address.")),
     action,
     previous.length > 0 ? [h("p", null, "Before the change, it was paid to:"), addressList(previous, coin)] : h("p", null, "Before the change, there was no address."));

@@ -63,7 +63,7 @@ export function nextPayout(miner, coin) {
   if (settings?.addressChange) {
     const { effectiveAt, awaitsWarning } = settings.addressChange;
     return ["Paused", awaitsWarning && effectiveAt < Date.now()
-      ? "Until the warning about your new address has reached your contacts, or the operator approves it"
+      ? "Until the warning about your new address has reached your contacts and the address delay has passed again, or the operator approves it"
       : "Until the address change takes effect on " + dateTime(effectiveAt)];
   }
   switch (next?.by) {

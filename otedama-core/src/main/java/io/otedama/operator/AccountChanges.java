@@ -15,9 +15,12 @@ import io.otedama.event.PoolEvent;
 import io.otedama.internal.DelayTime;
 import io.otedama.spi.AccountRecord;
 import io.otedama.spi.SharedCredentials;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -159,6 +162,27 @@ final class AccountChanges {
     RegisteredAccount warned(RegisteredAccount stored, List<String> tickers) {
         return withSameSettings(stored, stored.watcherHash(), stored.addressChanges())
                 .warned(tickers);
+    }
+
+    /** Like {@link #warned}, for warnings that have been delivered. A delay that restarts is announced again, with its new end. */
+    AccountOutcome afterDelivery(RegisteredAccount stored, List<String> tickers) {
+        Map<String, AddressChange> changes = new HashMap<>(stored.addressChanges());
+        Map<String, AddressChange> requests = new HashMap<>(stored.owner().requests());
+        List<String> restarted = new ArrayList<>();
+        for (String ticker : tickers) {
+            AddressChange change = Objects.requireNonNull(changes.get(ticker));
+            AddressChange next = AddressDelays.afterWarning(change, delayTime, scope.addressDelay(), isRestored);
+            if (!next.equals(change)) {
+                changes.put(ticker, next);
+                requests.replace(ticker, next);
+                restarted.add(ticker);
+            }
+        }
+        Ownership owner = stored.owner();
+        RegisteredAccount account = withSameSettings(stored, stored.watcherHash(), changes)
+                .warned(tickers)
+                .withOwner(new Ownership(owner.linkHash(), requests, owner.epochDay(), owner.changesThatDay()));
+        return new AccountOutcome(account, true, restarted);
     }
 
     /**

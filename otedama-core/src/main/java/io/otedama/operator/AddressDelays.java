@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 
 /** Decides which coins' payouts a change of an account delays, and until when. */
 final class AddressDelays {
+    /** Outlasts greylisting. A warning may take this long, but at most a tenth of the delay, without moving its end. */
+    private static final Duration PROMPT_WARNING = Duration.ofMinutes(15);
+
     private AddressDelays() {}
 
     /**
@@ -31,16 +34,29 @@ final class AddressDelays {
             AddressChange running = pending.remove(ticker);
             List<Payout.Part> effective =
                     running == null ? stored.settings().payout(ticker).payTo() : running.previous();
-            // If the clocks disagree on whether the delay has ended, it is unknown which addresses were last in effect.
             boolean isReversible = running == null
                     ? !isRestored
-                    : running.reversible()
-                            && (running.isPending(now.latestMillis()) || (stored.awaitsWarning(ticker) && !isRestored));
+                    : isStillReversible(running, stored.awaitsWarning(ticker), now, isRestored);
             if (!isReversible || !next.payout(ticker).payTo().equals(effective)) {
                 pending.put(ticker, new AddressChange(effective, now.latestMillis() + delay.toMillis(), isReversible));
             }
         }
         return pending;
+    }
+
+    /** If the clocks disagree on whether the delay has ended, it is unknown which addresses were last in effect. */
+    private static boolean isStillReversible(
+            AddressChange change, boolean awaitsWarning, DelayTime now, boolean isRestored) {
+        return change.reversible() && (change.isPending(now.latestMillis()) || (awaitsWarning && !isRestored));
+    }
+
+    /** Returns a change whose warning is delivered now: with a new delay if that is late, so that the customer has time to object. */
+    static AddressChange afterWarning(AddressChange change, DelayTime now, Duration delay, boolean isRestored) {
+        long endMillis = now.latestMillis() + delay.toMillis();
+        long promptMs = Math.min(PROMPT_WARNING.toMillis(), delay.toMillis() / 10);
+        return delay.isZero() || endMillis - change.effectiveMillis() <= promptMs
+                ? change
+                : new AddressChange(change.previous(), endMillis, isStillReversible(change, true, now, isRestored));
     }
 
     /**

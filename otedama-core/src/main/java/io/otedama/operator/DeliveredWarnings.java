@@ -17,9 +17,10 @@ final class DeliveredWarnings {
             RegisteredAccount stored = ledger.namedAccount(version.name());
             List<String> tickers = stored.unwarned().stream()
                     .filter(ticker -> isSameChange(version, stored, ticker))
+                    .sorted()
                     .toList();
             if (!tickers.isEmpty()) {
-                outcomes.add(new AccountOutcome(rules.warned(stored, tickers), true, List.of()));
+                outcomes.add(rules.afterDelivery(stored, tickers));
             }
         }
         AccountChanges.write(ledger, outcomes);

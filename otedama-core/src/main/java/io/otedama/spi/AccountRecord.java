@@ -127,7 +127,8 @@ public final class AccountRecord extends RecordView {
 
     /**
      * Returns the tickers of the coins whose payout addresses differ from the previous version's, so that a reader can
-     * notify without knowing that version. It is empty for a new account, unless that adopts a name.
+     * notify without knowing that version. It is empty for a new account, unless that adopts a name. It also lists
+     * a coin whose delay an approval has ended, or a late warning has restarted.
      */
     public List<String> changedPayTo() {
         return readThroughChangedPayTo(new RecordBody.Reader(buffer, offset + HEADER_BYTES));

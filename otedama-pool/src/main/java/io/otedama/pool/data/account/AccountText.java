@@ -38,7 +38,9 @@ final class AccountText {
             Instant end = Instant.ofEpochMilli(change.effectiveMillis()).truncatedTo(ChronoUnit.SECONDS);
             table.row(ticker + " delayed until", end);
             if (account.awaitsWarning(ticker)) {
-                table.row(ticker + " also waits for", "the warning to the customer's contacts, or an approval");
+                table.row(
+                        ticker + " also waits for",
+                        "the warning to the customer's contacts, or an approval. A late warning restarts the delay");
             }
             table.row(ticker + (change.reversible() ? " previously" : " in the backup"), addresses(change.previous()));
         });

@@ -24,6 +24,9 @@ import java.util.function.Consumer;
  * kill has hidden, and after a restore repeats what the backup lacks. It tells the oracle what it has asked for.
  */
 final class Application {
+    /** A warning that takes longer restarts the address delay. */
+    private static final int PROMPT_WARNING_STEPS = 1;
+
     private final World world;
     private final int delaySteps;
     private final int stepsBehindRestore;
@@ -41,7 +44,7 @@ final class Application {
     Application(World world, int delaySteps) {
         this.world = world;
         this.addresses = new AddressHistory(world, customers);
-        this.mailboxes = new Mailboxes(world);
+        this.mailboxes = new Mailboxes(world, this::onWarning);
         this.delaySteps = delaySteps;
         this.stepsBehindRestore = world.choices().pick("stepsBehindRestore", List.of(0, 4, 24));
         this.startsWithWallet = world.settings().has("wallet");
@@ -138,6 +141,13 @@ final class Application {
         mailboxes.takeDown(customer, steps);
     }
 
+    private void onWarning(Customer customer) {
+        delayedUntilSteps.merge(customer, world.step() + delaySteps + 1, Math::max);
+        if (isCurrent(customer)) {
+            setTerms(customer);
+        }
+    }
+
     /** Ends the delay of the address that a customer has requested. */
     void approve(Customer customer) {
         store(customer, accounts -> {
@@ -188,7 +198,8 @@ final class Application {
         for (Coin coin : world.coins()) {
             int warningSteps = payTo(customer, coin).isEmpty() ? 0 : mailboxes.stepsUntilUp(customer);
             // A warning may be delivered earlier in its step than this request is made in its own.
-            long delayMillis = stored.isPresent() ? Math.max(delaySteps, warningSteps - 1) * World.STEP.toMillis() : 0;
+            int lateSteps = warningSteps - 1 > PROMPT_WARNING_STEPS ? warningSteps - 1 : 0;
+            long delayMillis = stored.isPresent() ? (lateSteps + delaySteps) * World.STEP.toMillis() : 0;
             Destinations destinations = world.oracle().destinations(coin);
             if (customer.isNamed()) {
                 destinations.request(
@@ -226,6 +237,10 @@ final class Application {
                 destinations.limitToExistingPayments(customer.miner, inPayments(customer, coin));
             }
         }
+        setTerms(customer);
+    }
+
+    private void setTerms(Customer customer) {
         int periodSteps = customer.schedule == Schedule.DAILY ? World.STEPS_PER_DAY : 0;
         world.accountTerms().set(customer.miner, customer.threshold, periodSteps, deferredUntilStep(customer));
     }

@@ -7,10 +7,12 @@ import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.World;
 import io.otedama.spi.SharedCredentials;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,10 +22,12 @@ final class Mailboxes {
     private static final Pattern NAMED_CUSTOMERS = Pattern.compile("to reach \\d+ customers?: ([\\w-]+(?:, [\\w-]+)*)");
 
     private final World world;
+    private final Consumer<Customer> onWarning;
     private final Map<Customer, Integer> downUntilSteps = new LinkedHashMap<>();
 
-    Mailboxes(World world) {
+    Mailboxes(World world, Consumer<Customer> onWarning) {
         this.world = world;
+        this.onWarning = onWarning;
         world.on(World.Hook.AFTER_MINING, this::deliverWarnings);
         world.operator().waitsOn(HealthCode.OVERDUE_ADDRESS_WARNING);
         world.excuses().allowIf(HealthCode.OVERDUE_ADDRESS_WARNING.name(), this::namesOnlyUnreachableCustomers);
@@ -61,13 +65,19 @@ final class Mailboxes {
         if (!world.host().isUp()) {
             return;
         }
-        List<RegisteredAccount> warned = downUntilSteps.keySet().stream()
-                .filter(customer -> stepsUntilUp(customer) == 0)
-                .flatMap(customer -> accounts().registered(customer.miner).stream())
-                .filter(account -> !account.unwarned().isEmpty())
-                .toList();
+        List<RegisteredAccount> warned = new ArrayList<>();
+        for (Customer customer : downUntilSteps.keySet()) {
+            accounts()
+                    .registered(customer.miner)
+                    .filter(account ->
+                            stepsUntilUp(customer) == 0 && !account.unwarned().isEmpty())
+                    .ifPresent(account -> {
+                        world.note("the warning reaches " + account.name());
+                        onWarning.accept(customer);
+                        warned.add(account);
+                    });
+        }
         if (!warned.isEmpty()) {
-            warned.forEach(account -> world.note("the warning reaches " + account.name()));
             unlessKilled(() -> accounts().recordWarnings(warned));
         }
     }
