@@ -43,6 +43,11 @@ record Finding(Problem problem, String detail, long atStake, Map<String, Account
         return new Finding(problem, detail, atStake, all, degrades);
     }
 
+    /** Returns a copy with another sentence in its detail. What names an account belongs there, because remedies are public. */
+    Finding followedBy(String sentence) {
+        return new Finding(problem, detail + ". " + sentence, atStake, accounts, degrades);
+    }
+
     /** Creates a finding about work, given as its value in base units by worker. */
     static Finding ofWorkers(Problem problem, String detail, long atStake, Map<Worker, Long> values, boolean degrades) {
         Map<String, Long> byName = new HashMap<>();

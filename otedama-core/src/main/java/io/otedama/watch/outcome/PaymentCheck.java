@@ -1,6 +1,9 @@
 package io.otedama.watch.outcome;
 
+import static io.otedama.operation.Operation.ACCOUNT_APPROVE;
+
 import io.otedama.account.AccountPolicy;
+import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Plurals;
@@ -14,6 +17,7 @@ import io.otedama.watch.outcome.LedgerReading.OpenPayment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Checks that no due balance of one coin, and no payment, waits for more than {@value #INTERVALS} payout intervals.
@@ -102,6 +107,7 @@ final class PaymentCheck {
     /** Finds balances that only an undelivered warning keeps from a new address. */
     private Optional<Finding> unwarned(long nowMillis, List<Balance> balances) {
         Map<String, Long> amounts = new HashMap<>();
+        List<Balance> waiting = new ArrayList<>();
         for (Balance balance : balances) {
             Standing standing = balance.standing();
             if (balance.payable() > 0
@@ -111,6 +117,7 @@ final class PaymentCheck {
                                     .compareTo(WARNING_GRACE)
                             > 0) {
                 amounts.put(balance.name(), balance.payable());
+                waiting.add(balance);
             }
         }
         if (amounts.isEmpty()) {
@@ -120,7 +127,23 @@ final class PaymentCheck {
         String detail =
                 coin.format(Finding.total(amounts)) + " waits for the warning about a new payout address to reach "
                         + Plurals.count(amounts.size(), "customer");
-        return Optional.of(Finding.ofBalances(Problem.ADDRESS_UNWARNED, detail, amounts));
+        String approvals = waiting.stream()
+                .sorted(Comparator.comparingLong(Balance::payable).reversed().thenComparing(Balance::name))
+                .limit(Finding.MAX_NAMED)
+                .map(this::approval)
+                .collect(Collectors.joining(", "));
+        return Optional.of(Finding.ofBalances(Problem.ADDRESS_UNWARNED, detail, amounts)
+                .followedBy("To approve an address that its customer has confirmed: " + approvals));
+    }
+
+    private String approval(Balance balance) {
+        String addresses = balance.standing().payout(coin.ticker()).payTo().stream()
+                .map(Payout.Part::address)
+                .collect(Collectors.joining(","));
+        return ACCOUNT_APPROVE
+                .command(balance.name(), addresses)
+                .coin(coin.chain())
+                .toString();
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.otedama.watch.outcome;
 
-import static io.otedama.operation.Operation.ACCOUNT_APPROVE;
 import static io.otedama.operation.Operation.LEDGER_ASSIGN;
 import static io.otedama.operation.Operation.LEDGER_EARNINGS;
 import static io.otedama.operation.Operation.LEDGER_REWARDS;
@@ -133,9 +132,9 @@ enum Problem {
     ADDRESS_UNWARNED(
             Kind.OVERDUE,
             HealthCode.OVERDUE_ADDRESS_WARNING,
-            chain ->
-                    "If customer alerts reports an issue, apply its remedy. Otherwise confirm the new address with the customer, and"
-                            + " approve it with " + ACCOUNT_APPROVE.command().coin(chain) + "."),
+            "If customer alerts reports an issue, apply its remedy. Otherwise confirm the new address with the customer, and"
+                    + " approve it with the command in the detail. No warning is sent unless a recipient under notify has"
+                    + " `customers: true`. To stop offering alerts, set that again, erase the customers' contacts, and then remove it."),
     UNCONFIRMED(
             Kind.OVERDUE,
             HealthCode.OVERDUE_CONFIRMATION,

@@ -204,6 +204,11 @@ class NamedAccountChecksTest {
         owe(new RegisteredAccount(ALICE, false, change, "", false, Ownership.NONE, 0, Set.of("BTC")));
         assertThat(problemsWithin(2)).isEmpty();
         assertThat(problemsWithin(6)).containsExactly(Problem.ADDRESS_UNWARNED);
+        assertThat(checks.evaluate(TimeUnit.MILLISECONDS.toNanos(nowMillis), nowMillis, 0))
+                .map(CheckResult::health)
+                .anyMatch(health -> health.detail().contains("account approve alice " + ADDRESS + " --coin BTC"))
+                .as("Remedies are public")
+                .noneMatch(health -> health.remedy().contains("alice"));
         var unwarned = raised(HealthCode.OVERDUE_ADDRESS_WARNING, this::healthAfterAnHour);
 
         owe(new RegisteredAccount(ALICE.withVersion(2), false, change, ""));
