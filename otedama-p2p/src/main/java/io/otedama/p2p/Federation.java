@@ -262,17 +262,21 @@ public final class Federation implements BlockRelay {
 
     /** Returns the current state of each peer pool; empty before the pool is built. */
     public List<MemberState> members() {
+        return reports().stream().map(MemberReport::state).toList();
+    }
+
+    private List<MemberReport> reports() {
         Attachment pool = attachment;
         return pool == null
                 ? List.of()
                 : members.stream()
-                        .map(member -> MemberState.of(member, pool.links, pool.tips))
+                        .map(member -> MemberReport.of(member, pool.links, pool.tips))
                         .toList();
     }
 
     @Override
     public ComponentHealth health() {
-        ComponentHealth peers = MemberState.health(NAME, members());
+        ComponentHealth peers = MemberReport.health(NAME, reports());
         return Stream.concat(
                         Stream.ofNullable(attachment).map(pool -> pool.blocks.problem()),
                         merged.values().stream().map(MergedExchange::problem))

@@ -132,6 +132,27 @@ class FederationRelayIT {
     }
 
     @Test
+    void aKeyThatTwoPoolsUseIsNoChainDifference() throws IOException {
+        Site hub = open(Federation.builder()
+                .keyFile(key("hub"))
+                .listen(new InetSocketAddress("127.0.0.1", 0))
+                .member(Federation.keyOf(key("twin"))));
+        connectToHub(hub, "twin", true);
+
+        open(Federation.builder()
+                .keyFile(key("twin"))
+                .member(hub.federation.key() + "@127.0.0.1:"
+                        + hub.federation.address().orElseThrow().getPort()));
+
+        ComponentHealth health = await().atMost(TIMEOUT)
+                .until(hub.federation::health, peers -> peers.detail().startsWith("two pools use the key"));
+        assertThat(health.parts()).singleElement().satisfies(twin -> {
+            assertThat(twin.code()).isEqualTo(HealthCode.PEER_DISCONNECTED.name());
+            assertThat(twin.remedy()).contains("federation.key");
+        });
+    }
+
+    @Test
     void blockThatNoNodeReceivesIsReportedUntilTheTipChangesOrASubmissionWorks() throws IOException {
         Site hub = open(Federation.builder()
                 .keyFile(key("hub"))

@@ -43,7 +43,7 @@ class TipWatchTest {
                 .contains("has peers");
         raised(
                         HealthCode.PEER_ON_OTHER_CHAIN,
-                        () -> MemberState.of(new Member(OTHER, null, 0), true, new LinkFailures(), watch)
+                        () -> MemberReport.of(new Member(OTHER, null, 0), true, new LinkFailures(), watch)
                                 .health())
                 .endsAfter(() -> watch.onOwnTip(tip(103, 0)));
         assertThat(watch.lastingDifference(OTHER)).isEmpty();

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class MemberStateTest {
-    private static MemberState stateAtHeight(int height) {
-        return new MemberState("key", "k", "", height >= 0, height, "", "", false);
+class MemberReportTest {
+    private static MemberReport stateAtHeight(int height) {
+        return new MemberReport(new MemberState("key", "k", "", height >= 0, height, "", "", false), false);
     }
 
     @Test
