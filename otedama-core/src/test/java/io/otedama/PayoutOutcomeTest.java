@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.accounting.CoinbaseClaims;
 import io.otedama.chain.Address;
+import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Threads;
+import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.PayoutHoldAction;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PaymentPolicy.Approval;
@@ -32,6 +34,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -267,6 +270,26 @@ class PayoutOutcomeTest {
 
         assertThat(rig.check("payability NMC").status()).isEqualTo(ComponentHealth.Status.UP);
         assertThat(rig.pool.accountIssues("NMC")).isEmpty();
+        rig.start(builder -> payout(scheme).apply(builder).merge(coin));
+        assertThat(rig.pool.health().components()).noneMatch(part -> part.code().equals("WALLET_NOT_SET"));
+
+        String next = Address.ofScript(Hex.decode("0014" + "22".repeat(20)), namecoin)
+                .orElseThrow()
+                .canonical();
+        rig.start(builder -> payout(scheme)
+                .apply(builder)
+                .merge(MergedCoin.of(namecoin, new FakeMergedNode(1, FakeNode.HARD_BITS), next)));
+        rig.advance(Duration.ofHours(5));
+        assertThat(rig.check("payability NMC").remedy()).contains("former merged[].address", "payout paid");
+
+        rig.pool
+                .coins()
+                .get(1)
+                .treasury()
+                .operatorLedger()
+                .apply(new HandPaymentAction(Hash256.ofDisplay("ab".repeat(32)), Map.of(owner, 100 * DUE), 0));
+        rig.advance(Duration.ofHours(1));
+        assertThat(rig.check("payability NMC").status()).isEqualTo(ComponentHealth.Status.UP);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.otedama.chain.Network;
 import io.otedama.internal.Log;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.security.WorkerNames;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.Wallet;
@@ -46,6 +47,11 @@ public record MinedCoin(
         public static Label of(String ticker) {
             return new Label(ticker + ": ", " " + ticker);
         }
+    }
+
+    /** Returns the account that receives a merge-mined coin's block rewards, and so needs no wallet; otherwise empty. */
+    public String paidByBlocks() {
+        return label.equals(Label.NONE) || rewardAddress == null ? "" : WorkerNames.canonical(rewardAddress, chain);
     }
 
     /** Returns the name of a per-coin component, with this coin's suffix. */

@@ -59,10 +59,13 @@ final class UnpaidBalances implements AutoCloseable {
     /** Adds up the payable balances, except those that are on hold or that the application settles. */
     private long awaitingWallet(Accounting accounting) {
         String ticker = coin.chain().rules().ticker();
+        String paidByBlocks = coin.paidByBlocks();
         long sum = 0;
         for (Owed owed : Owed.all(accounting)) {
             Standing standing = Standing.of(accounting.customers().find(owed.name()));
-            if (!standing.isHeld() && !standing.isSettledElsewhere(ticker)) {
+            if (!standing.isHeld()
+                    && !standing.isSettledElsewhere(ticker)
+                    && !owed.name().equals(paidByBlocks)) {
                 sum = Math.addExact(sum, owed.payable());
             }
         }

@@ -224,7 +224,11 @@ public enum HealthCode {
             "miners have balances in a coin that the pool no longer pays",
             Operation.PAYOUT_PAID,
             Operation.PAYOUT_RUN),
-    UNPAYABLE_NO_WALLET(Area.UNPAID, PAYMENTS, "miners are earning a coin that the pool has no wallet to pay"),
+    UNPAYABLE_NO_WALLET(
+            Area.UNPAID,
+            PAYMENTS,
+            "miners are earning a coin that the pool has no wallet to pay",
+            Operation.PAYOUT_PAID),
     PAYMENTS_FAILING(
             Area.UNPAID, PAYMENTS, "payouts are failing", "Payouts are failing for a reason that no other code covers"),
     PAYMENTS_STALLED(

@@ -12,8 +12,6 @@ import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.BooksGate;
-import io.otedama.security.WorkerNames;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param terms the configured payout scheme; null if there is none
  * @param currentPayer must not block; a wallet counts as able to sign until it reports otherwise
  * @param coinbasePays whether coinbases pay miners directly, which is never so for a merge-mined coin
- * @param paidByBlocks the address that receives a merge-mined coin's block rewards, and so needs no wallet; otherwise empty
+ * @param paidByBlocks see {@link MinedCoin#paidByBlocks}
  * @param nextBlock supplies the block that is being mined, or null if there is none
  * @param history the credits from before the pool started
  * @param fundsAudit starts a comparison of the ledger with the wallet; null without a wallet
@@ -65,9 +63,7 @@ public record CheckedCoin(
                 coin.terms(),
                 () -> payerOf(accounting.payouts()),
                 accounting.coinbasePays(),
-                coin.label().equals(MinedCoin.Label.NONE)
-                        ? ""
-                        : WorkerNames.canonical(Objects.requireNonNullElse(coin.rewardAddress(), ""), coin.chain()),
+                coin.paidByBlocks(),
                 coin.payments(),
                 coin.keepsRewards(),
                 coin.manualPayments(),

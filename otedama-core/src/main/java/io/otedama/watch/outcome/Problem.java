@@ -79,8 +79,10 @@ enum Problem {
     NO_WALLET(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_NO_WALLET,
-            "Set wallet for that coin and " + Reload.advice()
-                    + ". If you pay miners yourself, set manualPayments to true."),
+            chain -> "Set wallet for that coin and " + Reload.advice()
+                    + ". If you pay miners yourself, set manualPayments to true. If blocks have paid the account as a"
+                    + " former merged[].address, record each coinbase transaction with "
+                    + PAYOUT_PAID.command().coin(chain) + " instead."),
     NO_COINBASE_ROOM(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_COINBASE_FULL,
