@@ -49,7 +49,7 @@ final class PoolHealthCheck implements AutoCloseable {
     private volatile @Nullable SharePipeline pipeline;
     private volatile @Nullable PipelineIngress ingress;
     private volatile @Nullable SourceSwitch sources;
-    private boolean isFailureReported;
+    private @Nullable String reportedFailure;
 
     /** @param externalChecks health checks of components outside the pool; the list may grow later */
     PoolHealthCheck(PoolSetup settings, WorkWatch work, List<Supplier<@Nullable ComponentHealth>> externalChecks) {
@@ -103,12 +103,13 @@ final class PoolHealthCheck implements AutoCloseable {
         metrics.refreshOn(thread);
     }
 
-    private void check(ErrorHandler errors) {
+    void check(ErrorHandler errors) {
         try {
             components();
+            reportedFailure = null;
         } catch (RuntimeException | Error e) { // An application's check must not stop the pool.
-            if (!isFailureReported) {
-                isFailureReported = true;
+            if (!e.toString().equals(reportedFailure)) {
+                reportedFailure = e.toString();
                 errors.onError("health", e, false);
             }
         }

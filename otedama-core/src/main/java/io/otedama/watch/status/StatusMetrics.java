@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps a changing set of series registered with a sink, whose reads get the values of the last refresh. Thread-safe. */
 public final class StatusMetrics implements AutoCloseable {
@@ -22,7 +23,7 @@ public final class StatusMetrics implements AutoCloseable {
     private final ErrorHandler errors;
     private final Map<Series, MetricsSink.Gauge> registered = new HashMap<>();
     private final Map<Series, Number> values = new ConcurrentHashMap<>();
-    private boolean isFailing;
+    private @Nullable String reportedFailure;
     private boolean isClosed;
 
     public StatusMetrics(MetricsSink sink, Supplier<StatusSeries> source, ErrorHandler errors) {
@@ -44,13 +45,13 @@ public final class StatusMetrics implements AutoCloseable {
         }
         try {
             show(source.get().values());
-            isFailing = false;
+            reportedFailure = null;
         } catch (RuntimeException | Error e) { // An application's health check must not stop the pool.
             show(Map.of());
-            if (!isFailing) {
+            if (!e.toString().equals(reportedFailure)) {
+                reportedFailure = e.toString();
                 errors.onError("health metrics", e, false);
             }
-            isFailing = true;
         }
     }
 
