@@ -36,7 +36,7 @@ export function accountAddressAlert(account, coin, action) {
 export function accountFacts(account, coins) {
   return h("dl", { class: "facts wide-facts" },
     fact("Status", accountStatuses(account).map((status) => [badge(status), " "])),
-    fact("Pool fee", feeLabel(account)),
+    fact("Pool fee", feeLabel(account, coins[0])),
     !account.address && fact("Schedule", scheduleLabel(account)),
     coins.map((coin) => payoutFacts(forCoin(account.payouts, coin) ?? {}, !account.address, coin)));
 }

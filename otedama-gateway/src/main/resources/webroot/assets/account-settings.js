@@ -6,8 +6,13 @@ import { explorerLink, fact, section } from "./parts.js";
 
 export const SCHEDULES = { EVERY_RUN: "Every payout run", DAILY: "At most once a day", WEEKLY: "At most once a week", MONTHLY: "At most once a month" };
 
-export function feeLabel({ feeBasisPoints }) {
-  return feeBasisPoints === null ? "The pool's fee" : basisPointsAsPercent(feeBasisPoints);
+/** With a `coin`, an account that has no fee of its own also shows the pool's rate. */
+export function feeLabel({ feeBasisPoints }, coin) {
+  if (feeBasisPoints !== null) {
+    return basisPointsAsPercent(feeBasisPoints);
+  }
+  const poolFee = coin?.feeBasisPoints ?? null;
+  return poolFee === null ? "Default" : "Default (" + basisPointsAsPercent(poolFee) + ")";
 }
 
 /** For the account's owner, who is told the rate even if it is the pool's. */

@@ -2,7 +2,7 @@
 import { get, hasKeyOrToken, Problem, setToken, signedInLink, token } from "./api.js";
 import { fill, h, setText } from "./dom.js";
 import { refreshTimes, safeName, sanitize } from "./format.js";
-import { byId, markCurrentPage, showNavigation, showSite, startThemeButton } from "./frame.js";
+import { byId, keepConsoleMenu, markCurrentPage, showNavigation, showSite, startThemeButton } from "./frame.js";
 import { LiveFeed } from "./live.js";
 import { minerPage } from "./miner.js";
 import { clearConnectionErrors, dismissAll, showFailure, showNotice } from "./notices.js";
@@ -202,6 +202,7 @@ function route(navigated) {
   fill(main, h("div", { class: view.untitled ? "hidden" : "title" }, heading, view.subject), view.node);
   document.title = view.title + " · " + sanitize(pool?.name || "Mining pool");
   markCurrentPage(kind, access);
+  keepConsoleMenu(context, () => withOwnCredential(import("./operator.js")));
   if (navigated) {
     scrollTo(0, 0);
     heading.focus({ preventScroll: true });

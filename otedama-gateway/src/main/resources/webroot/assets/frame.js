@@ -72,6 +72,17 @@ export function markCurrentPage(kind, access) {
   }
 }
 
+/** A page that was opened from the console notes that in its history entry, and so gets the console's menu again after a reload. */
+export function keepConsoleMenu(context, loadConsole) {
+  const menu = byId("console-nav");
+  if (!menu.hidden) {
+    history.replaceState({ hasConsoleMenu: true }, "");
+  } else if (history.state?.hasConsoleMenu && hasKeyOrToken()) {
+    // If the console fails to load, the public menu still leads to it.
+    loadConsole().then(({ showMenu }) => context.signal.aborted || !menu.hidden || showMenu(context), () => {});
+  }
+}
+
 function theme() {
   return document.documentElement.dataset.theme ?? "auto";
 }

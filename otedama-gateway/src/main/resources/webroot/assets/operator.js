@@ -54,9 +54,14 @@ function withMenu(context, page, build) {
   if (!hasKeyOrToken()) {
     return [signInPanel(context), context.mayReadPool() && healthPanels(context).node];
   }
+  showMenu(context, page);
+  return [limitsNote(), page ? whyNotOffered(context, page) ?? build() : h("p", { class: "empty" }, "There is no such page.")];
+}
+
+/** Shows the console's menu. `page` is its current entry, if any. */
+export function showMenu(context, page) {
   const link = (other) => h("a", { href: "#/operator" + (other.path && "/" + other.path), "aria-current": other === page && "page" }, other.label);
   showConsoleMenu(PAGES.filter((other) => !whyNotOffered(context, other)).map(link));
-  return [limitsNote(), page ? whyNotOffered(context, page) ?? build() : h("p", { class: "empty" }, "There is no such page.")];
 }
 
 /** Explains why buttons are missing. */

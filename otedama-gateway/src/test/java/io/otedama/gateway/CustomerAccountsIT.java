@@ -95,7 +95,7 @@ class CustomerAccountsIT extends BrowserSession {
         DashboardDialog.open(page, "edit-account")
                 .type(Map.of("feeBasisPoints", ""))
                 .finish();
-        page.awaitText("main", "The pool's fee");
+        page.awaitText("main", "Default (");
         DashboardDialog.open(page, "hold-account").finish();
         assertThat(customer())
                 .isEqualTo(Account.named(CUSTOMER)

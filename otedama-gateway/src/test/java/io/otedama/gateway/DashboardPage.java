@@ -47,6 +47,10 @@ final class DashboardPage {
         browser.get(url);
     }
 
+    void reload() {
+        browser.navigate().refresh();
+    }
+
     /** Opens the Operator page of the dashboard at this URL, and enters a key or token there. */
     void signIn(String url, String credential) {
         open(url + "#/operator");

@@ -150,6 +150,10 @@ class HostingPagesIT extends BrowserSession {
         page.script("document.querySelector('td[data-label=Worker] a').click()");
         page.awaitText("main", "Why this difficulty?");
         assertThat(page.script(menus)).isEqualTo(List.of("console-nav"));
+        page.reload();
+        page.awaitText("main", "Why this difficulty?");
+        page.awaitText("#console-nav", "Workers");
+        assertThat(page.script(menus)).isEqualTo(List.of("console-nav"));
         page.find("#public-pages").click();
         page.awaitText("h1", "Overview");
         assertThat(page.script(menus)).isEqualTo(List.of("nav"));
