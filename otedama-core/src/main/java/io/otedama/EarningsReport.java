@@ -27,8 +27,8 @@ public record EarningsReport(long unassigned, List<Account> accounts, List<Recei
      * @param settled the expected value of the work that receipts have paid for, or that was written off
      * @param shared the total of those receipts
      * @param yieldRatio {@code shared} divided by {@code settled}; null before the first receipt
-     * @param overdueMillis when the oldest unsettled day becomes overdue; null if there is no such deadline. Health
-     *     also waits until the unsettled work has reached a minimum payout
+     * @param overdueMillis the deadline of the day that brings the unsettled work to a minimum payout; null if no day
+     *     does, or the rule has no deadline
      * @param unsettledDays the parts of {@code unsettled}, oldest first
      */
     public record Account(

@@ -67,9 +67,18 @@ public final class OfflineTreasury {
         return ledger.apply(journal, new ReversalAction(reversal));
     }
 
-    /** See {@link Treasury#earnings}. */
+    /** Like {@link #earnings(JournalSource, long)}, but any amount of work becomes overdue. */
     public EarningsReport earnings(JournalSource journal) {
-        return ledger.read(journal, LedgerReports::earnings);
+        return earnings(journal, 0);
+    }
+
+    /**
+     * See {@link Treasury#earnings}.
+     *
+     * @param minimumPayout the pool's, in base units
+     */
+    public EarningsReport earnings(JournalSource journal, long minimumPayout) {
+        return ledger.read(journal, accounting -> LedgerReports.earnings(accounting, minimumPayout));
     }
 
     /**

@@ -155,7 +155,9 @@ public final class OperatorLedger {
 
     /** Returns what upstream pools have paid and what they have yet to pay for, without blocking. */
     public CompletableFuture<EarningsReport> earnings() {
-        return ledger.gate().query(LedgerReports::earnings);
+        PayoutRun payouts = ledger.payouts();
+        long minimumPayout = payouts == null ? 0 : payouts.policy().threshold();
+        return ledger.gate().query(accounting -> LedgerReports.earnings(accounting, minimumPayout));
     }
 
     /** Returns the restore that the operator has yet to close, without blocking. */

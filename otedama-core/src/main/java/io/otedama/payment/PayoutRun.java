@@ -197,6 +197,11 @@ public final class PayoutRun implements PoolComponent {
         return NAME;
     }
 
+    @Internal
+    public PaymentPolicy policy() {
+        return policy;
+    }
+
     /**
      * Keeps health from being degraded when accounts are skipped because their names are not addresses. For
      * applications that choose such names and may settle those balances themselves.

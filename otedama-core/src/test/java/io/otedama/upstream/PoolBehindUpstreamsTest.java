@@ -406,6 +406,15 @@ class PoolBehindUpstreamsTest {
             return component("earnings").detail().contains(FakeAddresses.of(2));
         });
         assertThat(component("earnings").code()).isEmpty();
+        assertThat(pool.coins()
+                        .get(0)
+                        .treasury()
+                        .earnings()
+                        .join()
+                        .accounts()
+                        .get(0)
+                        .overdueMillis())
+                .isNull();
     }
 
     @Test

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.pool.testkit.CommandRun;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,6 +34,15 @@ class ReleasedEarningsAndMoneroIT extends ReleasedDirectories {
         assertContains(
                 JSON.readTree(succeed(ledger("earnings", unpack(UPSTREAM), "--json"))),
                 JSON.readTree(expected(UPSTREAM).get(2)));
+    }
+
+    @Test
+    void workBelowTheConfiguredMinimumPayoutHasNoDeadline(@TempDir Path home) throws IOException {
+        Path settings = Files.writeString(home.resolve("pool.yaml"), "payments: {threshold: 60 LTC}\n");
+
+        String report = succeed(ledger("earnings", unpack(UPSTREAM), "--json", "--config", settings.toString()));
+
+        assertThat(report).contains("\"unsettled\":5000000000", "\"overdueMillis\":null");
     }
 
     @Test

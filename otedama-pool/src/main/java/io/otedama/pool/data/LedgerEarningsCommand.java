@@ -1,6 +1,7 @@
 package io.otedama.pool.data;
 
 import io.otedama.EarningsReport;
+import io.otedama.OfflineCoin;
 import io.otedama.OfflineTreasury;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
@@ -29,12 +30,15 @@ public final class LedgerEarningsCommand extends DataCommand implements ReadingC
 
     @Override
     protected int read(JournalReader journal) {
-        Network chain = coinOption.find(journal, snapshots()).requireNetwork(journal, snapshots());
-        EarningsReport report = new OfflineTreasury(chain, snapshots(), progress(journal)).earnings(journal);
-        if (isJson()) {
-            output().json(report);
+        OfflineCoin coin = coinOption.find(journal, snapshots());
+        Network chain = coin.requireNetwork(journal, snapshots());
+        OfflineTreasury treasury = new OfflineTreasury(chain, snapshots(), progress(journal));
+        if (isJson()) { // Only this has the deadlines, which depend on the settings.
+            long minimumPayout = location().payments(coin, chain).threshold();
+            output().json(treasury.earnings(journal, minimumPayout));
             return ExitCode.OK;
         }
+        EarningsReport report = treasury.earnings(journal);
         output().printResult("earnings: accounts=" + report.accounts().size() + " receipts="
                 + report.receipts().size() + " unassigned=" + report.unassigned());
         CoinUnit unit = CoinUnit.of(chain);
