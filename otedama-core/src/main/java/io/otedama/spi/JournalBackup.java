@@ -69,6 +69,7 @@ public interface JournalBackup {
      * @param errors receives a fatal error if the journal turns out to be out of date, or another writer takes over
      * @return completes when the target is claimed, which may be much later
      * @throws io.otedama.error.ConfigurationException if the journal lacks records that the backup has
+     * @throws io.otedama.error.PoolException if the journal is empty, and the target cannot be read
      */
     default CompletableFuture<?> start(boolean isKnown, ErrorHandler errors) {
         return CompletableFuture.completedFuture(null);

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.Permission;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -46,17 +48,18 @@ class HangingMountIT {
     @Test
     void poolStartsAndStops(@TempDir Path directory) throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
-            Path settings = Files.writeString(directory.resolve("pool.yaml"), """
+            Path settings = Files.writeString(
+                    directory.resolve("pool.yaml"), """
                     nodes: %s
                     address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
                     payout: pplns
                     listen: 127.0.0.1:0
                     http: 127.0.0.1:0
                     data: %s
-                    backup:
-                      to: %s
-                    """.formatted(
-                            node.url(), directory.resolve("data"), directory.resolve(MOUNT)));
+                    """.formatted(node.url(), directory.resolve("data")));
+            // Only a pool that has its ledger starts without the target.
+            Otedama.builder(settings).environment(Map.of()).start().close();
+            Files.writeString(settings, "backup:\n  to: " + directory.resolve(MOUNT), StandardOpenOption.APPEND);
             try (PoolProcess pool = PoolProcess.start(
                     PoolWithHangingMount.class,
                     Map.of("_JAVA_OPTIONS", "-Djava.security.manager=allow", MOUNT.substring(1), "set"),

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies a journal to a target for as long as its writer runs. One thread uploads the log, at an interval and whenever somebody
- * waits; another writes the bases and proves them. A target that fails or hangs delays only those who wait. Thread-safe.
+ * waits; another writes the bases and proves them. A target that fails or hangs delays only those who wait, which includes the
+ * start on an empty journal. Thread-safe.
  */
 public final class ContinuousBackup implements JournalBackup {
     private static final Log LOG = Log.of(ContinuousBackup.class);
@@ -156,6 +157,9 @@ public final class ContinuousBackup implements JournalBackup {
         if (isTargetKnown && journal instanceof CustomJournal custom) {
             custom.requireUsedDirectory(location());
         }
+        if (journal.durableSequence() == 0) {
+            requireNoLedgerInTarget();
+        }
         isKnown = isTargetKnown;
         writeMark();
         CompletableFuture<?> first = nextUpload;
@@ -177,6 +181,23 @@ public final class ContinuousBackup implements JournalBackup {
             throw new PoolException("nothing was recorded: " + failure.getMessage(), failure);
         }
         return claimed;
+    }
+
+    /**
+     * Only the target can tell a new pool from one that has lost its disk, whose shares a restore would discard. The journal stays
+     * empty after a failure, so the next start checks again. That failure is no configuration error, so that a service retries.
+     */
+    private void requireNoLedgerInTarget() {
+        try {
+            log.requireCurrentJournal();
+        } catch (IOException e) {
+            throw new PoolException(
+                    data + " has no ledger, and the backup that may have it cannot be read: "
+                            + describe(e).getMessage()
+                            + ". Start the pool again once it can. Only if this is a new pool, you may start it with"
+                            + " backup: none, and add the target later",
+                    e);
+        }
     }
 
     /** Returns null if the future has succeeded in time. */

@@ -104,10 +104,7 @@ final class LogWriter implements AutoCloseable {
         long startNs = System.nanoTime();
         Optional<Claim> highest = store.highestClaim();
         long baseSequence = store.newestBaseSequence();
-        LogLink end = checkedEnd(); // A copy that is out of date must not disturb the writer.
-        if (baseSequence > journal.durableSequence()) {
-            throw outOfDate(baseSequence);
-        }
+        LogLink end = checkedEnd(baseSequence); // A copy that is out of date must not disturb the writer.
         // A log object proves nothing: the upload that finds a disk missing has already written to its mount point.
         if (isKnown && highest.isEmpty() && baseSequence == 0) {
             throw new IOException("it is empty, although this ledger is backed up there. Check that the right disk or"
@@ -141,6 +138,23 @@ final class LogWriter implements AutoCloseable {
                     "An unused claim may stay in " + store.location()
                             + ", and would stop another pool that backs up there: " + BackupStore.explain(e));
         }
+    }
+
+    /**
+     * Compares the journal with the backup, without writing to the target. Call it before the backup's thread starts.
+     *
+     * @throws ConfigurationException if the journal lacks the backup's last record
+     */
+    void requireCurrentJournal() throws IOException {
+        var unused = checkedEnd(store.newestBaseSequence());
+    }
+
+    private @Nullable LogLink checkedEnd(long baseSequence) throws IOException {
+        LogLink end = checkedEnd();
+        if (baseSequence > journal.durableSequence()) {
+            throw outOfDate(baseSequence);
+        }
+        return end;
     }
 
     private @Nullable LogLink checkedEnd() throws IOException {

@@ -101,7 +101,10 @@ record BackupCheck(PoolSettings settings, Problems problems, Problems hints) {
                     String.valueOf(e.getMessage()),
                     "Set the backup.key that it was made with, or name an empty target");
         } catch (IOException e) {
-            outages.add(TO, "cannot be used: " + BackupStore.explain(e), "Payouts wait until it can");
+            outages.add(
+                    TO,
+                    "cannot be used: " + BackupStore.explain(e),
+                    "Payouts wait until it can, and a pool without a ledger does not start until it can be read");
         }
     }
 

@@ -261,6 +261,20 @@ class CustomStorageTest {
     }
 
     @Test
+    void emptyJournalStartsOnlyOnceItsTargetCanBeRead() {
+        unplugTarget();
+        OtedamaBuilder builder = builder("new").journal(journal("new")).backup(target);
+        assertThatThrownBy(() -> builder.start().close()).hasMessageContainingAll("has no ledger", "unplugged");
+
+        target.before = request -> {
+            if (request.startsWith("put ")) {
+                throw new IOException("no space left");
+            }
+        };
+        builder("new").journal(journal("new")).backup(target).start().close();
+    }
+
+    @Test
     void restoreFollowsARejectedStartAndResumesAfterAFailure() {
         backedUpOriginal().journal(journal("original"));
         mine();
