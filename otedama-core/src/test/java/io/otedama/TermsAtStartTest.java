@@ -39,7 +39,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the payout terms that successive starts write to the journal, and how {@code check} previews them. */
 class TermsAtStartTest {
@@ -144,19 +144,21 @@ class TermsAtStartTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"16, STANDARD", "17, KEEP_WINDOW"})
+    @ValueSource(strings = {"prop", "solo"})
     @SuppressWarnings("try")
-    void hybridsWindowIsKeptOnceEveryClusterNodeCanReplayThat(int format, String handover) throws Exception {
+    void hybridIsReplacedOnlyOnceEveryClusterNodeCanKeepItsWindow(String next) throws Exception {
         try (PayoutSchemes.Registration plugIn = PayoutSchemes.register(List.of(new HybridScheme()))) {
             journal.bootFormat = 16;
             runPool("hybrid:reserve=500000000000");
-            journal.bootFormat = format;
-            runPool("prop");
+            assertThatThrownBy(() -> runPool(next)).hasMessageContaining("until every cluster node is upgraded");
+
+            journal.bootFormat = BootRecord.newestFormat();
+            runPool(next);
 
             assertThat(records(
                             RecordType.CONFIG,
                             record -> ConfigRecord.of(record).handover().name()))
-                    .containsExactly("STANDARD", handover);
+                    .containsExactly("STANDARD", "KEEP_WINDOW");
         }
     }
 

@@ -383,16 +383,6 @@ public final class ActiveSchemes implements ReserveAccount {
         replaced.add(new ReplacedScheme(kept, ledger.sequence()));
     }
 
-    /** A coinbase that pays its finder may belong to a pool without an address, which could not pay a window. */
-    private boolean canKeepWindow(PayoutTerms next) {
-        SchemeInstance successor = newInstance(next);
-        try {
-            return replaced.size() < MAX_REPLACED && successor.book().direct() != DirectPayment.OWNER;
-        } finally {
-            successor.close();
-        }
-    }
-
     /** Lets a book credit what it can under its own settings, before its state is carried over. */
     static void settle(PayoutBook book, Handover handover, @Nullable JobTerms job, ReserveAccount reserve) {
         if (handover == Handover.END_AND_CONTINUE) {
@@ -430,7 +420,7 @@ public final class ActiveSchemes implements ReserveAccount {
         if (work == UnpaidWork.NONE) {
             return trial.forecast(later);
         }
-        if (work == UnpaidWork.DISCARDED && canKeepWindow(later)) {
+        if (work == UnpaidWork.DISCARDED) {
             return new ChangeForecast(UnpaidWork.PAID_BESIDE, Handover.KEEP_WINDOW, trial.lostAtEnd());
         }
         return new ChangeForecast(

@@ -19,11 +19,4 @@ public record ChangeForecast(UnpaidWork work, Handover handover, Map<String, Lon
     public boolean mayStillPay() {
         return work == UnpaidWork.PAID_BESIDE && handover == Handover.STANDARD;
     }
-
-    /** Returns the effect in a journal whose readers cannot keep a hybrid's window. */
-    public ChangeForecast withoutWindow() {
-        return handover == Handover.KEEP_WINDOW
-                ? new ChangeForecast(UnpaidWork.DISCARDED, Handover.STANDARD, losses)
-                : this;
-    }
 }

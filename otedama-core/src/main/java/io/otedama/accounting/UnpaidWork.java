@@ -8,7 +8,7 @@ public enum UnpaidWork {
     GOES_ON,
     /** The old scheme pays for them out of the next blocks, and the new scheme divides the rest. */
     PAID_BESIDE,
-    /** The window of a hybrid scheme is discarded. Its shares keep the price that they were paid on arrival. */
+    /** The standard handover discards the window of a hybrid scheme, so a start records one that keeps it. */
     DISCARDED,
     /** The state of a plug-in is discarded, and the engine cannot rule out that it holds unpaid work. */
     UNKNOWN

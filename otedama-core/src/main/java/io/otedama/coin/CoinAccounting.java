@@ -187,7 +187,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             untrackedPayments =
                     LedgerWarnings.untrackedPayments(accounting, coin.chain(), coin.manualPayments(), clock);
         }
-        ConfigRecord terms = PayoutSchemeChange.record(accounting, coin.terms(), coin.chain(), bootFormat, now);
+        ConfigRecord terms = PayoutSchemeChange.record(accounting, coin.terms(), coin.chain(), now);
         PayoutSchemeChange.requireFormat(accounting, coin.terms(), terms, bootFormat);
         if (terms != null) {
             startupRecords.add(terms);

@@ -78,11 +78,7 @@ public final class PayoutSchemeChange {
             case PAID_BESIDE ->
                 old + " has unpaid work, which still receives its part of each block; " + terms.scheme()
                         + " distributes the rest";
-            case DISCARDED ->
-                "the share window of " + old
-                        + " is discarded: its shares keep what they were paid per share, but receive no"
-                        + " part of later blocks";
-            case UNKNOWN -> discarded;
+            case DISCARDED, UNKNOWN -> discarded;
             case NONE -> isPaused ? null : old + " ends with no unpaid work";
         };
         return Optional.ofNullable(effect).map(text -> text + amounts);
@@ -166,22 +162,20 @@ public final class PayoutSchemeChange {
     static void log(Accounting accounting, MinedCoin coin, int bootFormat, Log log) {
         boolean keepsClaims = keepsClaims(accounting, bootFormat);
         feeWarning(accounting, coin.terms(), coin.chain()).ifPresent(warning -> coin.warn(log, warning.toString()));
-        forecast(accounting, coin.terms(), coin.chain())
-                .map(forecast -> keepsClaims ? forecast : forecast.withoutWindow())
-                .ifPresent(forecast -> {
-                    boolean isUnconfirmed = coin.terms() == null && !coin.keepsRewards();
-                    describe(accounting, coin.terms(), coin.chain(), forecast)
-                            .map(change -> coin.message("payout scheme change: " + change))
-                            .ifPresent(isUnconfirmed || needsWarning(forecast) ? log::warn : log::info);
-                    forecast.losses().forEach((account, loss) -> {
-                        if (!keepsClaims || !isDebt(forecast, loss)) {
-                            coin.warn(
-                                    log,
-                                    "payout scheme change: " + account
-                                            + effectOnAccount(accounting, forecast, account, loss, coin.chain()));
-                        }
-                    });
-                });
+        forecast(accounting, coin.terms(), coin.chain()).ifPresent(forecast -> {
+            boolean isUnconfirmed = coin.terms() == null && !coin.keepsRewards();
+            describe(accounting, coin.terms(), coin.chain(), forecast)
+                    .map(change -> coin.message("payout scheme change: " + change))
+                    .ifPresent(isUnconfirmed || needsWarning(forecast) ? log::warn : log::info);
+            forecast.losses().forEach((account, loss) -> {
+                if (!keepsClaims || !isDebt(forecast, loss)) {
+                    coin.warn(
+                            log,
+                            "payout scheme change: " + account
+                                    + effectOnAccount(accounting, forecast, account, loss, coin.chain()));
+                }
+            });
+        });
     }
 
     /** Returns whether every reader of the journal will support a replaced hybrid and {@link SchemeDebts}. */
@@ -335,10 +329,13 @@ public final class PayoutSchemeChange {
      * @throws ConfigurationException if it needs an address
      */
     public static void allowWithoutAddress(Accounting accounting, PayoutTerms terms) {
-        if (accounting.schemes().replacedCount() > 0
-                || accounting.schemes().unpaidWork(terms) == UnpaidWork.PAID_BESIDE) {
+        if (accounting.schemes().replacedCount() > 0 || leavesReplacedScheme(accounting, terms)) {
             throw addressNeeded();
         }
+    }
+
+    private static boolean leavesReplacedScheme(Accounting accounting, PayoutTerms next) {
+        return accounting.schemes().forecast(next).work() == UnpaidWork.PAID_BESIDE;
     }
 
     /**
@@ -360,10 +357,13 @@ public final class PayoutSchemeChange {
                             + " transaction fees",
                     "Keep the previous scheme until every cluster node is upgraded");
         }
-        if (change != null
-                && change.handover() != Handover.STANDARD
-                && !boot.supportsHandovers()
-                && !accounting.schemes().supportsHandovers()) {
+        boolean isSupported = switch (change == null ? Handover.STANDARD : change.handover()) {
+            case STANDARD -> true;
+            case CONTINUE, END_AND_CONTINUE ->
+                boot.supportsHandovers() || accounting.schemes().supportsHandovers();
+            case KEEP_WINDOW -> keepsClaims(accounting, bootFormat);
+        };
+        if (!isSupported) {
             throw new ConfigurationException(
                     "payout",
                     "has changed, but a cluster node runs an older version that would discard the scheme's unpaid work",
@@ -391,11 +391,10 @@ public final class PayoutSchemeChange {
      * Returns the CONFIG record to write, or null if these terms already apply.
      *
      * @param terms null if the pool keeps all rewards
-     * @param bootFormat the format of the BOOT record that this start will write
      * @throws ConfigurationException if the change would lose unpaid work
      */
     static @Nullable ConfigRecord record(
-            Accounting accounting, @Nullable PayoutTerms terms, Network chain, int bootFormat, long nowMillis) {
+            Accounting accounting, @Nullable PayoutTerms terms, Network chain, long nowMillis) {
         if (terms == null) {
             return accounting.terms().isEmpty()
                     ? null
@@ -406,9 +405,8 @@ public final class PayoutSchemeChange {
         if (accounting.schemes().hasModernTerms() && accounting.terms().equals(Optional.of(requested))) {
             return null;
         }
-        ChangeForecast forecast = accounting.schemes().forecast(requested);
         return record(requested, nowMillis)
-                .withHandover((keepsClaims(accounting, bootFormat) ? forecast : forecast.withoutWindow()).handover());
+                .withHandover(accounting.schemes().forecast(requested).handover());
     }
 
     /**
@@ -420,7 +418,7 @@ public final class PayoutSchemeChange {
     private static PayoutTerms validated(Accounting accounting, PayoutTerms terms, Network chain) {
         PayoutTerms requested = canonical(terms, chain);
         if (accounting.schemes().replacedCount() == ActiveSchemes.MAX_REPLACED
-                && accounting.schemes().unpaidWork(requested) == UnpaidWork.PAID_BESIDE) {
+                && leavesReplacedScheme(accounting, requested)) {
             throw new ConfigurationException(
                     "payout",
                     "cannot change while " + ActiveSchemes.MAX_REPLACED + " earlier schemes still have unpaid work",

@@ -1,6 +1,7 @@
 package io.otedama.accounting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.otedama.chain.Hash256;
@@ -10,6 +11,7 @@ import io.otedama.contract.NetworkBits;
 import io.otedama.ledger.Bucket;
 import io.otedama.offline.ReplayedReport;
 import io.otedama.payout.HybridScheme;
+import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BlockRecord.Status;
@@ -141,6 +143,7 @@ class HybridTest {
     @ParameterizedTest
     @CsvSource({
         "'prop:fee=10%', 936000, 0",
+        "'solo:fee=10%', 936000, 0",
         "'pplns:window=1,fee=10%', 396000, 0",
         "'pps:reserve=9000000,fee=10%', 0, 360000",
         "'fpps:reserve=9000000,fee=10%', 0, 396000",
@@ -292,19 +295,43 @@ class HybridTest {
     }
 
     @Test
-    void soloAndANinthReplacedSchemeStillStartAndWarnOfTheWindow() {
+    void soloNeedsAnAddressAndPaysNoFinderDirectlyUntilTheWindowHasPassed() {
         start(TERMS);
-        assertDiscards("solo");
+        PayoutTerms solo = PayoutTerms.of("solo");
+        assertThatThrownBy(() -> PayoutSchemeChange.allowWithoutAddress(rig.accounting, solo))
+                .hasMessageContaining("Keep the pool's address");
+        change("solo");
+        assertThat(rig.accounting.schemes().direct()).isEqualTo(DirectPayment.BY_WEIGHT);
+
+        passWindows();
+
+        assertThat(rig.accounting.schemes().direct()).isEqualTo(DirectPayment.OWNER);
+        PayoutSchemeChange.allowWithoutAddress(rig.accounting, solo);
+    }
+
+    @Test
+    void ninthWindowIsNotReplacedUntilAnEarlierOneHasPassed() {
+        start(TERMS);
         for (int window = 2; window <= ActiveSchemes.MAX_REPLACED + 1; window++) {
             change("hybrid:reserve=9000000,window=" + window);
             rig.share("alice", 1);
         }
-        assertDiscards("prop");
+        assertThatThrownBy(() -> PayoutSchemeChange.describe(rig.accounting, PayoutTerms.prop(), Network.BITCOIN))
+                .hasMessageContaining("8 earlier schemes still have unpaid work");
+        assertThat(PayoutSchemeChange.describe(
+                        rig.accounting, PayoutTerms.parse("hybrid:reserve=9000000,window=9,fee=1%"), Network.BITCOIN))
+                .hasValueSatisfying(effect -> assertThat(effect).contains("unpaid work still counts"));
+
+        passWindows();
+
+        assertThat(PayoutSchemeChange.describe(rig.accounting, PayoutTerms.prop(), Network.BITCOIN))
+                .hasValueSatisfying(effect -> assertThat(effect).contains("still receives its part"));
     }
 
-    private void assertDiscards(String next) {
-        assertThat(PayoutSchemeChange.warning(rig.accounting, PayoutTerms.of(next), Network.BITCOIN))
-                .hasValueSatisfying(warning -> assertThat(warning.problem()).contains("window of hybrid is discarded"));
+    /** Bob mines more than the first window holds. */
+    private void passWindows() {
+        rig.share("bob", 1_001);
+        rig.job(2, BITS, SUBSIDY / 2, FEES);
     }
 
     @Test
