@@ -1,6 +1,7 @@
 package io.otedama.simulation.feature;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.RecoveredReward;
 import io.otedama.RewardSharing;
@@ -10,7 +11,6 @@ import io.otedama.Withdrawal;
 import io.otedama.chain.Hash256;
 import io.otedama.health.HealthCode;
 import io.otedama.ledger.AccountTable;
-import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Excuses;
@@ -107,18 +107,9 @@ public final class Funds implements Feature {
         world.supervise();
     }
 
-    /** On a busy host, the pool notices only after it has started, and then stops itself. */
     private void requireRejectedStart() {
-        try {
-            world.host().start();
-            assertThat(SimulatedTime.waitFor(() -> !world.host().health().live(), SimulatedTime.PATIENCE))
-                    .as("a pool without its ledger has stopped")
-                    .isTrue();
-        } catch (AssertionError e) {
-            assertThat(e)
-                    .hasMessageContaining(
-                            world.choices().isChosen("ownStorage") ? "Call restore()" : "`otedama restore`");
-        }
+        assertThatThrownBy(() -> world.host().start())
+                .hasMessageContaining(world.choices().isChosen("ownStorage") ? "Call restore()" : "`otedama restore`");
         world.host().stop();
     }
 
