@@ -66,8 +66,11 @@ final class Substitutions {
             // Daemons and miners stay on loopback and leave the host alone.
             new Rule(
                     "(?m)^(bit|lite)coind",
-                    "$0 -pid=" + PID_FILE + " -upnp=0 -dnsseed=0 -discover=0 -listenonion=0"
+                    "$0 -pid=" + PID_FILE + " -dnsseed=0 -discover=0 -listenonion=0"
                             + " -keypool=10 -checkblockindex=0 -checkmempool=0"),
+            // Each daemon rejects the other's option for port mapping.
+            new Rule("(?m)^bitcoind", "$0 -natpmp=0"),
+            new Rule("(?m)^litecoind", "$0 -upnp=0"),
             new Rule(
                     "(?m)^monerod",
                     "$0 --pidfile " + PID_FILE + " --rpc-bind-port 18081 --p2p-bind-ip 127.0.0.1 --p2p-bind-port 18080"
