@@ -747,7 +747,7 @@ class FundsOutcomeTest {
     }
 
     @Test
-    void unreadableWalletPermitsOnlyRepeatedDepositsAndCorrectionsOfVerifiedMoney() {
+    void unreadableWalletPermitsOnlyRepeatedDeposits() {
         wallet.fund(10 * COIN);
         start("pps:reserve=" + 5 * COIN);
         Deposit booked = new Deposit("pool:fee", COIN, "own coins", "key");
@@ -756,8 +756,11 @@ class FundsOutcomeTest {
 
         assertThat(treasury().deposit(booked).repeated()).isTrue();
         assertThatThrownBy(() -> deposit(1)).hasMessageContaining("it is rescanning");
-        correct("pool:fee", COIN);
+        assertThatThrownBy(() -> correct("pool:fee", COIN)).hasMessageContaining("it is rescanning");
         assertThatThrownBy(() -> correct("pool:reserve", 1)).hasMessageContaining("it is rescanning");
+
+        wallet.lag = null;
+        correct("pool:fee", COIN);
     }
 
     @Test

@@ -127,8 +127,9 @@ public final class FundsAudit implements SurplusSource {
         access.requireSynced();
         Surplus surplus = Surplus.read(coin, access.wallet(), access.funds());
         if (surplus.unexplained() < 0 && access.hasUnbookedTransactions()) {
-            throw new PoolException("the wallet has made payments that the ledger lacks. Resolve what "
-                    + PAYOUT_STATUS.command().coin(coin.chain()) + " reports");
+            String message = "the wallet has made payments that the ledger lacks. Resolve what "
+                    + PAYOUT_STATUS.command().coin(coin.chain()) + " reports";
+            throw access.hasUnknownPayees() ? new UnknownPayeesException(message) : new PoolException(message);
         }
         return surplus;
     }

@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
  * </pre>
  *
  * <p>A deposit may book only confirmed, unexplained coins, and a correction from the pool's accounts to a miner only
- * spare ones. A withdrawal of settled coins may book only what the wallet lacks. While the wallet cannot be read, such
- * a correction is limited to the pool's own balances less the declared reserve, and the other two are rejected.
+ * spare ones. A withdrawal of settled coins may book only what the wallet lacks. While the wallet cannot be compared
+ * with the ledger, these are rejected, with the exceptions that {@code WalletCover} lists.
  *
  * @param unexplained the coins that belong to no account
  * @param spare those, and the coins of the pool's own accounts

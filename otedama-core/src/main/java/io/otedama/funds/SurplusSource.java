@@ -12,8 +12,7 @@ public interface SurplusSource {
     /** For a stopped pool whose settings are not at hand. It fails if the ledger has ever run with a wallet. */
     SurplusSource UNKNOWN = ledger -> {
         if (ledger.ask(RewardScan::hasSeenWallet)) {
-            throw new PoolException(
-                    "the pool's settings are unknown. Name them with --config, or start the pool first");
+            throw new UnknownSettingsException();
         }
         return Optional.empty();
     };

@@ -30,7 +30,15 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
     private static final long WALLET_WAIT_MS = 30_000;
 
     /** @param listed the operator's list, by the names under which the ledger keeps those accounts */
-    private record Plan(List<Reward> rewards, Map<String, Long> listed, Map<String, Long> credits, long alreadyPaid) {}
+    private record Plan(List<Reward> rewards, Map<String, Long> listed, Map<String, Long> credits, long alreadyPaid) {
+        long total() {
+            return rewards.stream().mapToLong(Reward::amount).sum();
+        }
+
+        long credited() {
+            return total() - credits.getOrDefault(Withdrawal.FEE_ACCOUNT, 0L) - alreadyPaid;
+        }
+    }
 
     @Override
     public Operation operation() {
@@ -49,12 +57,12 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
 
     @Override
     public RewardSharing.Report preview(CoinLedger ledger) {
-        return report(plan(ledger), null);
+        return report(verifiedPlan(ledger), null);
     }
 
     @Override
     public RewardSharing.Report apply(CoinLedger ledger) {
-        Plan plan = plan(ledger);
+        Plan plan = verifiedPlan(ledger);
         long now = ledger.clock().epochMillis();
         long record = 0;
         for (Reward reward : plan.rewards) {
@@ -78,10 +86,19 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
     private static RewardSharing.Report report(Plan plan, @Nullable Long record) {
         return new RewardSharing.Report(
                 plan.rewards.stream().map(reward -> reward.block().toString()).toList(),
-                plan.rewards.stream().mapToLong(Reward::amount).sum(),
+                plan.total(),
                 plan.credits,
                 plan.alreadyPaid,
                 record);
+    }
+
+    private Plan verifiedPlan(CoinLedger ledger) {
+        Plan plan = plan(ledger);
+        if (plan.credited() <= 0) {
+            return plan;
+        }
+        new WalletCover(ledger).requireRewards(plan.total(), plan.credited());
+        return plan(ledger); // A block may have been recorded while the wallet was read.
     }
 
     private Plan plan(CoinLedger ledger) {

@@ -1,8 +1,14 @@
 package io.otedama.operator;
 
+import static io.otedama.operation.Operation.LEDGER_WITHDRAW;
+
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.RestoreState;
+import io.otedama.accounting.RestoreState.Stage;
 import io.otedama.error.PoolException;
 import io.otedama.funds.Surplus;
+import io.otedama.funds.UnknownPayeesException;
+import io.otedama.funds.UnknownSettingsException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.PayoutTerms;
@@ -44,26 +50,65 @@ final class WalletCover {
                                 "of what the ledger has booked is missing from the wallet. Send the coins first, and book at most what is missing"));
     }
 
-    /** Requires that the wallet still covers the miners once they are owed this much more. */
+    /**
+     * Requires that the wallet still covers the miners once they are owed this much more. Only the ledger limits the amount where
+     * waiting would not help: before a payment to {@linkplain UnknownPayeesException unknown payees} is booked, and for a stopped
+     * pool without its settings, which {@code OfflineCorrections} has no way to name.
+     */
     void requireSpare(long amount) {
-        // Lost credits are repeated before their payments are booked, and until then the ledger pays nobody.
-        if (ledger.gate().ask(accounting -> accounting.restore().isUnreconciled())) {
+        RestoreState restore = ledger.gate().ask(Accounting::restore);
+        // The deprecated procedure repeats lost credits before it books their payments, and until then the ledger pays
+        // nobody.
+        if (restore.isUnreconciled() && restore.stage() == Stage.WITHOUT_SHEET) {
             return;
         }
         Optional<Surplus> reading;
         try {
             reading = read();
         } catch (WalletUnreadException e) {
-            if (amount > ledger.gate().ask(WalletCover::receivedByPool)) {
-                throw e;
+            boolean cannotWait =
+                    e.getCause() instanceof UnknownPayeesException || e.getCause() instanceof UnknownSettingsException;
+            if (cannotWait
+                    && (restore.isUnreconciled() || amount <= ledger.gate().ask(WalletCover::receivedByPool))) {
+                return;
             }
+            throw e;
+        }
+        reading.ifPresent(surplus -> require(
+                amount,
+                surplus.spare(),
+                "in the wallet and in payments.coldStorage is neither owed to miners nor settled. "
+                        + (restore.isUnreconciled()
+                                ? "The ledger is an old copy that may lack payments, so finish the restore first"
+                                : "Send the rest to the wallet, and wait for its confirmation")));
+    }
+
+    /**
+     * Requires that the wallet has the coins of recovered rewards besides all else that the ledger has booked. The pool's own money
+     * does not count, because it would hide a reward that is in the ledger twice. After an old copy, the deprecated procedure shares
+     * rewards that the wallet has paid out already, and so does the operator before booking a payment to unknown payees.
+     *
+     * @param credited the part of the rewards that does not go to {@code pool:fee}
+     */
+    void requireRewards(long rewards, long credited) {
+        if (ledger.gate().ask(Accounting::restore).stage() == Stage.WITHOUT_SHEET) {
             return;
         }
-        reading.ifPresent(
-                surplus -> require(
-                        amount,
-                        surplus.spare(),
-                        "in the wallet and in payments.coldStorage is neither owed to miners nor settled. Send the rest to the wallet, and wait for its confirmation"));
+        long missing;
+        try {
+            missing = read().map(surplus -> -surplus.unexplained()).orElse(0L);
+        } catch (WalletUnreadException e) {
+            if (e.getCause() instanceof UnknownPayeesException) {
+                return;
+            }
+            throw e;
+        }
+        if (credited > rewards - missing) {
+            throw new PoolException("nothing was shared: the wallet and payments.coldStorage hold " + coins.of(missing)
+                    + " less than the ledger says. If you have booked a reward as a deposit, share it with --write-off, and book"
+                    + " the same amount with " + LEDGER_WITHDRAW.command().coin(ledger.chain())
+                    + ". Otherwise book any withdrawals first, or send the missing coins to the wallet");
+        }
     }
 
     /** Returns the pool's own money that came from rewards and deposits, as opposed to what {@code reserve=} declares. */

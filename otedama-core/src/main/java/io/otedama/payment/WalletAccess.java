@@ -63,6 +63,11 @@ public final class WalletAccess {
         return sends.review().stream().anyMatch(send -> !send.payeesUnknown());
     }
 
+    /** Returns whether the wallet has made payments to unknown payees that the journal lacks. Reads the wallet's history. */
+    public boolean hasUnknownPayees() {
+        return sends.review().stream().anyMatch(WalletSend::payeesUnknown);
+    }
+
     /** Returns why the wallet's history may be incomplete or from another branch of the chain. */
     public Optional<String> whyNotComparable() {
         return context.otherBranch().map(PaymentContext::explainOtherBranch).or(context::lag);
