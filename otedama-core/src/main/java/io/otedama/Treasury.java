@@ -86,7 +86,8 @@ public final class Treasury {
 
     /**
      * Shares recovered rewards, or writes them off. The records are durable on return. The scheme's parts may differ
-     * slightly from those returned, since mining continues.
+     * slightly from those returned, since mining continues. Except for a write-off, it is rejected unless the wallet has the
+     * coins, and while a regional server may still deliver the block.
      */
     public RewardSharing.Report share(RewardSharing sharing) {
         return ledger.apply(new RewardSharingAction(sharing));

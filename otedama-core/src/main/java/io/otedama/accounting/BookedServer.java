@@ -25,6 +25,7 @@ public final class BookedServer {
 
     private Run latest = new Run(0);
     private long untilMillis;
+    private long lossAcceptedMillis;
     private @Nullable Span gap;
     private @Nullable Span replaced;
     private @Nullable Span repriced;
@@ -68,7 +69,8 @@ public final class BookedServer {
         repriced = period;
     }
 
-    void onLossAccepted() {
+    void onLossAccepted(long epochMillis) {
+        lossAcceptedMillis = epochMillis;
         gap().ifPresent(missing -> {
             advance(missing.run(), missing.sequence());
             latest.isIncomplete = true;
@@ -124,6 +126,10 @@ public final class BookedServer {
         return untilMillis;
     }
 
+    boolean isBehind(long epochMillis) {
+        return Math.max(untilMillis, lossAcceptedMillis) < epochMillis;
+    }
+
     /** Returns the records that the server no longer has, and that keep its later ones from being booked. */
     public Optional<Span> gap() {
         return Optional.ofNullable(gap).filter(missing -> position(missing.run()) < missing.sequence());
@@ -139,7 +145,7 @@ public final class BookedServer {
         return Optional.ofNullable(repriced);
     }
 
-    void write(StateWriter out) {
+    void write(StateWriter out, LedgerRules rules) {
         out.putAll(
                 runs.values(),
                 run -> out.putLong(run.id)
@@ -150,9 +156,12 @@ public final class BookedServer {
         writeSpan(out, gap);
         writeSpan(out, replaced);
         writeSpan(out, repriced);
+        if (rules.datesRecoveries()) {
+            out.putLong(lossAcceptedMillis);
+        }
     }
 
-    void read(StateReader in) {
+    void read(StateReader in, LedgerRules rules) {
         for (int i = in.getInt(); i > 0; i--) {
             advance(in.getLong(), in.getLong());
             latest.shares = in.getLong();
@@ -162,6 +171,7 @@ public final class BookedServer {
         gap = readSpan(in);
         replaced = readSpan(in);
         repriced = readSpan(in);
+        lossAcceptedMillis = rules.datesRecoveries() ? in.getLong() : 0;
     }
 
     private static void writeSpan(StateWriter out, @Nullable Span span) {

@@ -48,7 +48,8 @@ import io.otedama.spi.BootRecord;
  *       that block's own value. An upstream's payment is never shared without the work that a wrong clock has dated in the future.
  *       One that follows a missed payment and fits later days clearly better than the oldest ones stays unassigned.
  *       The period of a restore can be extended. The templates of the pool's own jobs also value upstream work. A replaced
- *       hybrid can keep its window, and the state keeps the debts that a change of scheme has left unpaid.
+ *       hybrid can keep its window, and the state keeps the debts that a change of scheme has left unpaid. It also keeps when each
+ *       reward was recovered, and when the loss of each regional server was last accepted.
  * </ul>
  */
 final class LedgerRules {
@@ -202,6 +203,10 @@ final class LedgerRules {
     }
 
     boolean valuesWorkByOwnJobs() {
+        return version >= BLOCK_VALUES;
+    }
+
+    boolean datesRecoveries() {
         return version >= BLOCK_VALUES;
     }
 

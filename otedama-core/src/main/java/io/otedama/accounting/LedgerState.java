@@ -47,7 +47,7 @@ final class LedgerState {
     final ImportedBalances importedBalances = new ImportedBalances(this);
     final OutsideSendBook outsideSends = new OutsideSendBook(this);
     final LedgerRules rules = new LedgerRules();
-    final RegionBook regions = new RegionBook(rules::tracksFunds);
+    final RegionBook regions = new RegionBook(rules);
     final BlockBook blocks = new BlockBook(rules::keepsHistory, rules::tracksFunds);
 
     final Ledger ledger;

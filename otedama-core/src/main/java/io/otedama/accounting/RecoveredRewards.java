@@ -36,8 +36,9 @@ public final class RecoveredRewards {
      *
      * @param amount what the pool's address received, in base units
      * @param credits who received it; empty while it is unassigned
+     * @param recoveredMillis when it was booked to {@code pool:unassigned}; 0 under rules that do not keep that
      */
-    public record Reward(Hash256 block, int height, long amount, AccountAmounts credits) {
+    public record Reward(Hash256 block, int height, long amount, AccountAmounts credits, long recoveredMillis) {
         public boolean isUnassigned() {
             return credits.isEmpty();
         }
@@ -56,7 +57,12 @@ public final class RecoveredRewards {
         if (isKnown(record.block())) {
             return false;
         }
-        Reward reward = new Reward(record.block(), record.height(), sum(record.amounts()), AccountAmounts.NONE);
+        Reward reward = new Reward(
+                record.block(),
+                record.height(),
+                sum(record.amounts()),
+                AccountAmounts.NONE,
+                state.rules.datesRecoveries() ? record.epochMillis() : 0);
         byBlock.put(reward.block, reward);
         state.ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, -reward.amount);
         postUnassigned(reward.amount);
@@ -131,13 +137,14 @@ public final class RecoveredRewards {
                 byBlock.containsKey(listed.block()) ? state.accounts.find(AccountTable.UNASSIGNED) : AccountTable.CHAIN;
         state.ledger.post(PostingCause.LOST_INCOME, source, Bucket.PAYABLE, -listed.amount());
         AccountAmounts credits = AccountAmounts.NONE.plus(AccountTable.POOL, listed.amount());
-        byBlock.put(listed.block(), new Reward(listed.block(), listed.height(), listed.amount(), credits));
+        byBlock.put(listed.block(), new Reward(listed.block(), listed.height(), listed.amount(), credits, 0));
     }
 
     private void distribute(Reward reward, AccountAmounts credits) {
         postUnassigned(-reward.amount);
         credits.forEach((account, amount) -> state.ledger.post(account, Bucket.PAYABLE, amount));
-        byBlock.put(reward.block, new Reward(reward.block, reward.height, reward.amount, credits));
+        byBlock.put(
+                reward.block, new Reward(reward.block, reward.height, reward.amount, credits, reward.recoveredMillis));
     }
 
     /** Withdraws the recovered reward of a block that is recorded after all. Call after the record's own postings. */
@@ -289,15 +296,22 @@ public final class RecoveredRewards {
 
     void write(StateWriter out) {
         out.putInt(checkedHeight);
-        out.putAll(
-                byBlock.values(),
-                reward -> reward.credits.write(
-                        out.putHash(reward.block).putInt(reward.height).putLong(reward.amount)));
+        out.putAll(byBlock.values(), reward -> {
+            reward.credits.write(out.putHash(reward.block).putInt(reward.height).putLong(reward.amount));
+            if (state.rules.datesRecoveries()) {
+                out.putLong(reward.recoveredMillis);
+            }
+        });
     }
 
     void read(StateReader in) {
         checkedHeight = in.getInt();
-        in.getList(() -> new Reward(in.getHash(), in.getInt(), in.getLong(), AccountAmounts.read(in)))
+        in.getList(() -> new Reward(
+                        in.getHash(),
+                        in.getInt(),
+                        in.getLong(),
+                        AccountAmounts.read(in),
+                        state.rules.datesRecoveries() ? in.getLong() : 0))
                 .forEach(reward -> byBlock.put(reward.block, reward));
     }
 }

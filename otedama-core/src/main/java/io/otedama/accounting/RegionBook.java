@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +45,7 @@ public final class RegionBook {
     private static final Set<RecordType> BACKLOG_ENDS =
             EnumSet.of(RecordType.REGION_BATCH, RecordType.BOOT, RecordType.JOB);
 
+    private final LedgerRules rules;
     private final Map<String, BookedServer> servers = new TreeMap<>();
     private final Set<String> addresses = new TreeSet<>();
     private final List<OwnRun> ownRuns = new ArrayList<>();
@@ -62,15 +62,14 @@ public final class RegionBook {
     private volatile long lossAcceptedMillis;
 
     // Set and stored only by ledgers that track funds.
-    private final BooleanSupplier tracksFunds;
     private final Set<String> unreviewed = new TreeSet<>();
     private long restoredMillis;
     private long assignedIdentity;
     private int unclaimedRuns;
     private int maturity;
 
-    RegionBook(BooleanSupplier tracksFunds) {
-        this.tracksFunds = tracksFunds;
+    RegionBook(LedgerRules rules) {
+        this.rules = rules;
     }
 
     void onFirstBoot(long bootNumber) {
@@ -102,7 +101,7 @@ public final class RegionBook {
 
     void onRestored(int accounts, long epochMillis) {
         accountsAtRestore = accounts;
-        if (tracksFunds.getAsBoolean()) {
+        if (rules.tracksFunds()) {
             restoredMillis = epochMillis;
             unreviewed.addAll(servers.keySet());
         }
@@ -111,6 +110,14 @@ public final class RegionBook {
     /** Returns the servers that worked before the latest restore, and whose losses the operator has not accepted since. */
     public List<String> unreviewedServers() {
         return List.copyOf(unreviewed);
+    }
+
+    /** Returns the servers that are not booked up to this time, and whose losses the operator has not accepted since. */
+    public List<String> serversBehind(long epochMillis) {
+        return servers.values().stream()
+                .filter(server -> server.isBehind(epochMillis))
+                .map(BookedServer::name)
+                .toList();
     }
 
     /** Returns the first account number that the latest restored backup lacks. */
@@ -153,7 +160,7 @@ public final class RegionBook {
             case REPLACED -> acquire(note.subject()).onReplaced(note.span());
             case REPRICED -> acquire(note.subject()).onRepriced(note.span());
             case LOSS_ACCEPTED -> {
-                server(note.subject()).onLossAccepted();
+                server(note.subject()).onLossAccepted(rules.datesRecoveries() ? note.epochMillis() : 0);
                 lossAcceptedMillis = note.epochMillis();
                 unreviewed.remove(note.subject());
             }
@@ -169,7 +176,7 @@ public final class RegionBook {
         ownRuns.subList(claimed, ownRuns.size())
                 .replaceAll(own -> new OwnRun(own.id, own.firstSequence, own.isRestored, run.mainLedger));
         boolean isForOtherLedger = claimed > 0 && !ownRuns.get(claimed - 1).belongsTo(run.mainLedger);
-        unclaimedRuns = isForOtherLedger && tracksFunds.getAsBoolean() ? unclaimedRuns + 1 : 0;
+        unclaimedRuns = isForOtherLedger && rules.tracksFunds() ? unclaimedRuns + 1 : 0;
         ownRuns.add(run);
     }
 
@@ -239,7 +246,7 @@ public final class RegionBook {
     }
 
     void write(StateWriter out) {
-        out.putAll(servers, (name, server) -> server.write(out.putText(name)));
+        out.putAll(servers, (name, server) -> server.write(out.putText(name), rules));
         out.putText(current == null ? "" : current.name())
                 .putLong(lastSentMillis)
                 .putLong(lossAcceptedMillis);
@@ -251,7 +258,7 @@ public final class RegionBook {
                         .putLong(run.firstSequence)
                         .putBoolean(run.isRestored)
                         .putLong(run.mainLedger));
-        if (tracksFunds.getAsBoolean()) {
+        if (rules.tracksFunds()) {
             out.putAll(unreviewed, out::putText).putLong(restoredMillis);
             out.putLong(assignedIdentity).putInt(unclaimedRuns).putInt(maturity);
         }
@@ -259,7 +266,7 @@ public final class RegionBook {
 
     void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
-            acquire(in.getText()).read(in);
+            acquire(in.getText()).read(in, rules);
         }
         current = servers.get(in.getText());
         lastSentMillis = in.getLong();
@@ -271,7 +278,7 @@ public final class RegionBook {
         accountsAtRestore = in.getInt();
         schemeChangedMillis = in.getLong();
         ownRuns.addAll(in.getList(() -> new OwnRun(in.getLong(), in.getLong(), in.getBoolean(), in.getLong())));
-        if (tracksFunds.getAsBoolean()) {
+        if (rules.tracksFunds()) {
             unreviewed.addAll(in.getList(in::getText));
             restoredMillis = in.getLong();
             assignedIdentity = in.getLong();

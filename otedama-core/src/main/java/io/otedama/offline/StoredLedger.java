@@ -84,7 +84,7 @@ public final class StoredLedger {
         return preview(journal, action, AccountSetup.unconfigured(chain));
     }
 
-    /** Like {@link #preview(JournalSource, OperatorAction)}, for an action on the primary coin that spans all coins. */
+    /** Like {@link #preview(JournalSource, OperatorAction)}, for an action that spans coins. */
     public <R> R preview(JournalSource journal, OperatorAction<R> action, AccountSetup setup) {
         CoinRecords records = records(journal);
         try (Accounting accounting = replay(records).latest()) {
@@ -107,14 +107,16 @@ public final class StoredLedger {
         return apply(journal, action, AccountSetup.unconfigured(chain));
     }
 
-    /** Like {@link #apply(ShareJournal, OperatorAction)}, for an action on the primary coin that spans all coins. */
+    /** Like {@link #apply(ShareJournal, OperatorAction)}, for an action that spans coins. That of a merged coin can only read the primary one. */
     public <R> R apply(ShareJournal journal, OperatorAction<R> action, AccountSetup setup) {
         try (OfflineLedgerWriter writer = openWriter(journal)) {
             OperatorLedger ledger = ledger(
                     writer.gate(),
                     records(journal),
                     setup,
-                    other -> writer.merged(other, journal, snapshots).gate());
+                    other -> isPrimary(other, journal)
+                            ? readOnlyGate(other, journal)
+                            : writer.merged(other, journal, snapshots).gate());
             writer.start();
             return ledger.apply(action);
         }
@@ -158,13 +160,17 @@ public final class StoredLedger {
 
     /** The records and snapshots of a merge-mined coin are nested in those of the primary coin. */
     CoinRecords records(JournalSource journal) {
-        if (chain.name()
-                .equals(OfflineLedgerWriter.primaryChain(journal, snapshots).name())) {
+        if (isPrimary(chain, journal)) {
             return new CoinRecords(journal, snapshots);
         }
         return new CoinRecords(
                 new MergedJournal(journal, chain.name(), chain.rules().ticker()),
                 snapshots == null ? null : new CoinSnapshots(snapshots, chain.name()));
+    }
+
+    private boolean isPrimary(Network coin, JournalSource journal) {
+        return coin.name()
+                .equals(OfflineLedgerWriter.primaryChain(journal, snapshots).name());
     }
 
     /** One coin's view of the pool's journal and snapshots. */

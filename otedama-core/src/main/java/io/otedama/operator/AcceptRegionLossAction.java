@@ -12,7 +12,7 @@ import java.util.Locale;
 /**
  * Gives up the shares that a regional server has lost, so that its later ones are booked and health stops reporting the
  * loss. It also ends the reports of a restore and of blocks that are not credited, and credits the blocks that no node
- * can verify. Run it on the primary coin's ledger.
+ * can verify. Rewards that were recovered before it no longer wait for that server. Run it on the primary coin's ledger.
  */
 public record AcceptRegionLossAction(String server) implements OperatorAction<AcceptRegionLossAction.Report> {
 

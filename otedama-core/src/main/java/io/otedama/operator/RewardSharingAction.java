@@ -4,6 +4,7 @@ import static io.otedama.operation.Operation.LEDGER_CORRECT;
 import static io.otedama.operation.Operation.LEDGER_RECONCILE;
 import static io.otedama.operation.Operation.LEDGER_REWARDS;
 import static io.otedama.operation.Operation.PAYOUT_STATUS;
+import static io.otedama.operation.Operation.REGIONS_ACCEPT_LOSS;
 
 import io.otedama.RewardSharing;
 import io.otedama.RewardSharing.Method;
@@ -97,8 +98,26 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
         if (plan.credited() <= 0) {
             return plan;
         }
+        requireRegionalBlocks(ledger, plan.rewards);
         new WalletCover(ledger).requireRewards(plan.total(), plan.credited());
         return plan(ledger); // A block may have been recorded while the wallet was read.
+    }
+
+    /** A block that arrives after all is credited as usual, and what was paid of its reward meanwhile cannot be taken back. */
+    private static void requireRegionalBlocks(CoinLedger ledger, List<Reward> rewards) {
+        long recoveredMillis =
+                rewards.stream().mapToLong(Reward::recoveredMillis).max().orElseThrow();
+        List<String> servers = ledger.accountScope().coins().stream() // The primary coin's ledger knows them.
+                .flatMap(coin ->
+                        coin.gate().ask(accounting -> accounting.regions().serversBehind(recoveredMillis)).stream())
+                .toList();
+        if (!servers.isEmpty()) {
+            throw new PoolException("nothing was shared, because the block may yet arrive from "
+                    + (servers.size() == 1 ? "the regional server " : "the regional servers ")
+                    + String.join(", ", servers)
+                    + ". Let the pool run until each has caught up. For one that is gone for good, run "
+                    + REGIONS_ACCEPT_LOSS.command());
+        }
     }
 
     private Plan plan(CoinLedger ledger) {

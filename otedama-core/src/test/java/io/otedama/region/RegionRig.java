@@ -211,6 +211,13 @@ final class RegionRig implements AutoCloseable {
             start();
         }
 
+        void restartWith(RecordView record) {
+            stop();
+            journal.append(record);
+            journal.flush();
+            start();
+        }
+
         MiningJob job() {
             return frontEnd.ingress().currentJob();
         }

@@ -3,6 +3,7 @@ package io.otedama.pool.data;
 import static io.otedama.operation.Operation.LEDGER_REWARDS;
 import static io.otedama.operation.Operation.LEDGER_SHARE;
 
+import io.otedama.OfflineCoin;
 import io.otedama.RewardSharing;
 import io.otedama.RewardSharing.Method;
 import io.otedama.chain.CoinUnit;
@@ -10,10 +11,13 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Calls;
+import io.otedama.offline.AccountSetup;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.RewardSharingAction;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.data.amounts.PaidAmounts;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -69,6 +73,17 @@ public final class LedgerShareCommand extends BookingCommand<RewardSharing.Repor
                 sharingMethod(),
                 PaidAmounts.parse(payees, chain.rules().ticker(), output()::printWarning),
                 reason()));
+    }
+
+    /** Only the primary coin's ledger knows how far the regional servers are booked. */
+    @Override
+    protected AccountSetup accountSetup(JournalSource journal, LedgerStore snapshots) {
+        return new AccountSetup(
+                Stream.of(ledgerChain(journal, snapshots), OfflineCoin.OWN.requireNetwork(journal, snapshots))
+                        .distinct()
+                        .map(AccountSetup.Coin::unconfigured)
+                        .toList(),
+                super.accountSetup(journal, snapshots).addressDelay());
     }
 
     private @Nullable Hash256 blockHash() {

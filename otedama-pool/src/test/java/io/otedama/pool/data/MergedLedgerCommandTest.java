@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.chain.Address;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.chain.ShareTarget;
 import io.otedama.pool.console.ExitCode;
@@ -14,9 +16,11 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.MergedRecord;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.SnapshotRecord;
 import io.otedama.spi.WorkerRecord;
@@ -104,6 +108,27 @@ class MergedLedgerCommandTest {
         assertThat(unknown.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(unknown.err())
                 .contains("this pool has never merge-mined 'bitcoin'. Use one of NMC, or leave it out");
+    }
+
+    @Test
+    void rewardOfMergedCoinWaitsForRegionalServers() {
+        append(
+                new BootRecord()
+                        .encode(bytes(), 2, 2, Network.BITCOIN_REGTEST.genesis(), "test")
+                        .withNewestRules(),
+                RegionBatchRecord.of(2, new RegionBatchRecord.Origin("eu", 1, 2, 2), 1, 0, List.of()),
+                merged(FundsRecord.rewardRecovered(3, Hash256.ofDisplay("33".repeat(Hash256.BYTES)), 5, 1_000)));
+        Network namecoin = Network.named("namecoin").orElseThrow();
+        String miner = Address.ofScript(Hex.decode("76a914" + "22".repeat(20) + "88ac"), namecoin)
+                .orElseThrow()
+                .canonical();
+        String[] share = {miner + "=0.00001", "--reason", "lost", "--coin", "nmc"};
+        assertThat(ledger("share", share).err()).contains("regional server eu");
+
+        CommandRun.of("regions", "accept-loss", "eu", "--data", directory.toString());
+
+        CommandRun shared = ledger("share", share);
+        assertThat(shared.exitCode()).as(shared.err()).isZero();
     }
 
     @Test

@@ -1,0 +1,70 @@
+package io.otedama.region;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.RewardSharing;
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.Bucket;
+import io.otedama.spi.FundsRecord;
+import io.otedama.testkit.Tags;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A recovered reward may be that of a block which a regional server has yet to deliver. */
+@Tag(Tags.SLOW)
+class RecoveredRegionalRewardTest extends RegionFixture {
+    private static final Hash256 BLOCK = Hash256.ofDisplay("0a".repeat(Hash256.BYTES));
+
+    @BeforeEach
+    void recoverWhileServersAreDown() throws InterruptedException {
+        start();
+        rig.us.start();
+        eu.mine(ALICE, 1);
+        rig.us.mine(ALICE, 1);
+        rig.assertAllBooked();
+        eu.kill();
+        rig.us.kill();
+        rig.clock.advance(Duration.ofHours(1));
+        main.restartWith(FundsRecord.rewardRecovered(rig.clock.epochMillis(), BLOCK, 5, RegionRig.REWARD));
+    }
+
+    private void share(RewardSharing sharing) {
+        main.pool.coins().get(0).treasury().share(sharing);
+    }
+
+    @Test
+    void itIsSharedOnceEachServerHasCaughtUpOrIsGivenUp() throws InterruptedException {
+        RewardSharing list = RewardSharing.byList(BLOCK, Map.of(BOB, RegionRig.REWARD), "lost");
+        assertThatThrownBy(() -> share(list)).hasMessageContainingAll("servers eu, us.", "regions accept-loss");
+
+        main.acceptLoss("us");
+        assertThatThrownBy(() -> share(list)).hasMessageContaining("server eu.");
+
+        eu.start().mine(ALICE, 1);
+        rig.assertAllBooked();
+        share(list);
+        assertThat(rig.balance(BOB, Bucket.PAYABLE)).isEqualTo(RegionRig.REWARD);
+    }
+
+    @Test
+    void aSnapshotKeepsWhichServersItWaitsFor() {
+        main.acceptLoss("us");
+
+        try (Accounting loaded = Accounting.restored(main.journal, main.ledger().state())) {
+            long recoveredMillis = loaded.recoveredRewards().list().get(0).recoveredMillis();
+            assertThat(loaded.regions().serversBehind(recoveredMillis)).containsExactly("eu");
+        }
+    }
+
+    @Test
+    void itCanBeWrittenOffMeanwhile() {
+        share(RewardSharing.writeOff("lost"));
+
+        assertThat(rig.balance("pool:fee", Bucket.PAYABLE)).isEqualTo(RegionRig.REWARD);
+    }
+}
