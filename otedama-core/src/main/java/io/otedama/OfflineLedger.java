@@ -414,4 +414,10 @@ public final class OfflineLedger {
     public boolean awaitsCoinbaseCheck() {
         return accounting.awaitsCoinbaseCheck();
     }
+
+    /** Returns whether this is a main pool's ledger, last run by a version that can be asked whether it still listens for a second one. */
+    @Internal
+    public boolean listensForSecondPool() {
+        return accounting.regions().hasServers() && accounting.tracksBlockValues();
+    }
 }

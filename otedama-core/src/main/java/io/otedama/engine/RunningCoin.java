@@ -90,7 +90,8 @@ public final class RunningCoin {
                         accounting.schemeUpdates(),
                         accounting.fundsAudit(),
                         Objects.requireNonNullElse(accounting.fundsAudit(), SurplusSource.NO_WALLET),
-                        accounting.coin().view()),
+                        accounting.coin().view(),
+                        accounting.holds()),
                 activity);
         Optional.ofNullable(accounting.payouts()).ifPresent(payouts -> payouts.recordTo(activity));
         this.restoreWatch = new RestoreWatch(accounting, restores, operatorLedger);

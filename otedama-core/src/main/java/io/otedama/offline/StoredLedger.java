@@ -140,7 +140,7 @@ public final class StoredLedger {
                 OwnerLimits.ofStoppedPool(setup.selfService()),
                 null);
         return new OperatorLedger(new CoinLedger(
-                chain, gate, replay(records), PoolClock.system(), null, () -> scope, null, null, surplus, node));
+                chain, gate, replay(records), PoolClock.system(), null, () -> scope, null, null, surplus, node, null));
     }
 
     /** Returns a replay of this coin's records in the pool's journal. */

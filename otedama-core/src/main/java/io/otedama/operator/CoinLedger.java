@@ -2,6 +2,7 @@ package io.otedama.operator;
 
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Customers;
+import io.otedama.accounting.SafetyHold;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.coin.SchemeUpdates;
@@ -12,6 +13,7 @@ import io.otedama.funds.SurplusSource;
 import io.otedama.internal.DelayTime;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.JournalEndedException;
+import io.otedama.payment.PayoutHolds;
 import io.otedama.payment.PayoutRun;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.ChainView;
@@ -19,6 +21,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordView;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param fundsAudit compares this ledger with its wallet; null unless a running pool has one
  * @param surplus reads the wallet for the actions that must agree with it
  * @param node null for a stopped pool whose settings are not at hand
+ * @param holds null for the ledger of a stopped pool
  */
 public record CoinLedger(
         Network chain,
@@ -45,7 +49,8 @@ public record CoinLedger(
         @Nullable SchemeUpdates schemeUpdates,
         @Nullable FundsAudit fundsAudit,
         SurplusSource surplus,
-        @Nullable ChainView node) {
+        @Nullable ChainView node,
+        @Nullable PayoutHolds holds) {
 
     /** Creates the ledger of a stopped pool. */
     public CoinLedger(
@@ -55,11 +60,20 @@ public record CoinLedger(
             PoolClock clock,
             @Nullable PayoutRun payouts,
             Supplier<AccountScope> accounts) {
-        this(chain, gate, replay, clock, payouts, accounts, null, null, SurplusSource.UNKNOWN, null);
+        this(chain, gate, replay, clock, payouts, accounts, null, null, SurplusSource.UNKNOWN, null, null);
     }
 
     public boolean isRunning() {
         return schemeUpdates != null;
+    }
+
+    /** Returns why no settlement or manual payment may pay a balance now. A check places its hold before it ends, so it is asked first. */
+    Optional<String> whyBalancesWait() {
+        return Optional.ofNullable(holds)
+                .flatMap(PayoutHolds::startupCheck)
+                .map(check -> check + ". Try again later")
+                .or(() -> gate.ask(SafetyHold::whyBalancesWait).map(hold -> hold.apply(chain)))
+                .or(() -> Optional.ofNullable(payouts).flatMap(PayoutHolds::forLostIncome));
     }
 
     PayoutRun requirePayouts() {

@@ -6,7 +6,6 @@ import static io.otedama.operation.Operation.PAYOUT_STATUS;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.account.Settlement;
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.SafetyHold;
 import io.otedama.activity.Details;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
@@ -15,10 +14,8 @@ import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.FutureResults;
 import io.otedama.ledger.Bucket;
 import io.otedama.operation.Operation;
-import io.otedama.payment.PayoutHolds;
 import io.otedama.spi.SettlementRecord;
 import java.time.Instant;
-import java.util.Optional;
 
 /**
  * Records that the application has credited a named account in its own ledger. Run it on the ledger of that coin.
@@ -66,7 +63,9 @@ public record SettlementAction(String account, long total) implements OperatorAc
             return plan;
         }
         if (!mayRepeatLostSettlement(ledger, customer, ticker)) {
-            requireNoHold(ledger);
+            ledger.whyBalancesWait().ifPresent(reason -> {
+                throw new PoolException(reason);
+            });
             requireSettleable(customer, ticker, ledger.delayTime().earliestMillis());
         }
         requireReconciled(ledger, ticker);
@@ -96,16 +95,6 @@ public record SettlementAction(String account, long total) implements OperatorAc
                     + " is for the restored backup's round, which a lost block may have paid already. Approve the sheet of "
                     + LEDGER_RECONCILE.command().coin(ledger.chain()) + ", then settle it");
         }
-    }
-
-    private static void requireNoHold(CoinLedger ledger) {
-        ledger.gate()
-                .ask(SafetyHold::whyBalancesWait)
-                .map(hold -> hold.apply(ledger.chain()))
-                .or(() -> Optional.ofNullable(ledger.payouts()).flatMap(PayoutHolds::forLostIncome))
-                .ifPresent(reason -> {
-                    throw new PoolException(reason);
-                });
     }
 
     private Settlement effect(Accounting accounting, String ticker) {

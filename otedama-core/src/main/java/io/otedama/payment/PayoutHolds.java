@@ -11,7 +11,9 @@ import io.otedama.payment.repair.BlocksNotInChain;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 @Internal
 @SuppressWarnings("exports") // only other packages of this module use it
 public final class PayoutHolds {
+    private record StartupCheck(BooleanSupplier isRunning, String reason) {}
+
+    private final List<StartupCheck> startupChecks = new CopyOnWriteArrayList<>();
     private final @Nullable PayoutRun payouts;
     private final OperatorHold pause;
 
@@ -39,11 +44,20 @@ public final class PayoutHolds {
         }
     }
 
-    /** Delays the wallet's runs until a check after the start has ended. That check reports its own health. */
+    /** Delays the wallet's runs and settlements until a check after the start has ended. That check reports its own health. */
     public void waitWhile(BooleanSupplier isChecking, String reason) {
+        startupChecks.add(new StartupCheck(isChecking, reason));
         if (payouts != null) {
-            payouts.rounds().readiness().waitWhile(isChecking, reason);
+            payouts.rounds().readiness().waitFor(this::startupCheck);
         }
+    }
+
+    /** Describes a check that may still put the payouts on hold. Do not call it on the ledger's thread. */
+    public Optional<String> startupCheck() {
+        return startupChecks.stream()
+                .filter(check -> check.isRunning().getAsBoolean())
+                .map(StartupCheck::reason)
+                .findFirst();
     }
 
     /** Withholds transfers until an address delay has also ended by this clock, in epoch milliseconds. */

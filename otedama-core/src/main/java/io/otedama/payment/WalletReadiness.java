@@ -6,14 +6,13 @@ import io.otedama.payment.context.ObstacleException;
 import io.otedama.payment.context.ObstacleException.PaymentsWaitException;
 import io.otedama.payment.repair.WalletComparison;
 import io.otedama.spi.Wallet;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Verifies that the wallet is fit to pay: it can sign, and it agrees with the journal about who has been paid. The
  * comparison reads the wallet's history, so an idle pool makes it only at startup and for as long as the two disagree.
- * Confined to the payment thread, except for {@link #lacksSigningKeys} and {@link #waitWhile}.
+ * Confined to the payment thread, except for {@link #lacksSigningKeys} and {@link #waitFor}.
  */
 final class WalletReadiness {
     private enum SigningKeys {
@@ -27,12 +26,10 @@ final class WalletReadiness {
         PASSED
     }
 
-    private record StartupCheck(BooleanSupplier isRunning, String reason) {}
-
-    private final List<StartupCheck> startupChecks = new CopyOnWriteArrayList<>();
     private final Wallet wallet;
     private final WalletComparison walletComparison;
     private volatile SigningKeys keys = SigningKeys.UNCHECKED;
+    private volatile Supplier<Optional<String>> startupCheck = Optional::empty;
     private Comparison comparison = Comparison.REQUIRED;
 
     /** Whether the last completed round left a run waiting for approval. That can take days, so it counts as idle. */
@@ -80,18 +77,16 @@ final class WalletReadiness {
         }
     }
 
-    /** See {@link PayoutHolds#waitWhile}. */
-    void waitWhile(BooleanSupplier isChecking, String reason) {
-        startupChecks.add(new StartupCheck(isChecking, reason));
+    /** See {@link PayoutHolds#startupCheck}. */
+    void waitFor(Supplier<Optional<String>> check) {
+        startupCheck = check;
     }
 
     /** @throws PaymentsWaitException while a check after the start may still forbid a run */
     void requireStartupChecks() {
-        for (StartupCheck check : startupChecks) {
-            if (check.isRunning().getAsBoolean()) {
-                throw new PaymentsWaitException(Obstacle.LISTENING, check.reason());
-            }
-        }
+        startupCheck.get().ifPresent(reason -> {
+            throw new PaymentsWaitException(Obstacle.LISTENING, reason);
+        });
     }
 
     /** Notes that a round has paid all that it may, so that a run which is still due lacks only its approval. */

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.account.Account;
 import io.otedama.accounting.CoinbaseClaims;
+import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.Bucket;
 import io.otedama.operator.PayoutHoldAction;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.CorrectionRecord;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.Tags;
 import java.time.Duration;
@@ -66,6 +68,19 @@ class SecondMainPoolTest extends RegionFixture {
         setHeld(main, false);
         letPass(Duration.ofSeconds(5));
         assertThat(main.ledger().payments().hold()).isEmpty();
+    }
+
+    @Test
+    void settlementsWaitUntilTheServersCanReportACopy() {
+        main.start().pool.accounts().put(Account.named("carol")).join();
+        main.restartWith(new CorrectionRecord().encode(LittleEndian.bytes(512), 0, 1, "chain", "carol", "test"));
+
+        assertThatThrownBy(() -> main.pool.accounts().settle("carol", "BTC", 1).join())
+                .hasMessageContaining("whether a second main pool is running");
+
+        rig.clock.advance(Duration.ofMinutes(6));
+        assertThat(main.pool.accounts().settle("carol", "BTC", 1).join().amount())
+                .isOne();
     }
 
     @Test

@@ -241,7 +241,11 @@ class BackupOnS3IT {
 
     private void settleWithCarol() throws IOException {
         feed.read(pool);
-        pool.settle("carol", feed.earned("carol")).requireSuccess();
+        Response response;
+        do { // A restored pool first checks the backup for what it lacks.
+            response = pool.settle("carol", feed.earned("carol"));
+        } while (response.body().toString().contains("payouts wait until"));
+        response.requireSuccess();
         settled = feed.earned("carol");
     }
 

@@ -333,6 +333,16 @@ class EmbeddedRegionsIT {
     }
 
     @Test
+    void planWaitsUntilTheServersCanReportASecondMainPool() {
+        transport.setAvailable(false);
+        Otedama main = mainPool().start();
+        try (main) {
+            assertThat(command("main", "payout", "plan").err()).contains("whether a second main pool is running");
+        }
+        assertThat(command("main", "payout", "plan").exitCode()).isZero();
+    }
+
+    @Test
     void commandsKnowWhichSideHasTheLedger() {
         assertThat(command("eu1", "regions", "key").out()).containsExactly(keyOf("eu1"));
         try (Otedama main = mainPool().start();

@@ -55,6 +55,7 @@ import io.otedama.operator.OwnerChangeAction;
 import io.otedama.operator.OwnerLimits;
 import io.otedama.operator.OwnerLimitsQuery;
 import io.otedama.operator.PayoutHoldAction;
+import io.otedama.operator.PayoutWaitQuery;
 import io.otedama.operator.PutAccountsAction;
 import io.otedama.operator.ReconcileAction;
 import io.otedama.operator.RecoveredRewardsQuery;
@@ -246,8 +247,11 @@ class RequestCodecTest {
             new BookSendsAction(List.of(HASH), List.of(new Charge("a", "alice", 5L), new Charge("b", "bob"))), STATUS,
             new IgnoreSendsAction(List.of(), "cold storage"), STATUS);
 
-    private static final Map<OperatorAction<?>, Object> REGION_SAMPLES =
-            Map.of(new AcceptRegionLossAction("eu1"), new AcceptRegionLossAction.Report("eu1", 1, 2));
+    private static final Map<OperatorAction<?>, Object> REGION_SAMPLES = Map.of(
+            new AcceptRegionLossAction("eu1"),
+            new AcceptRegionLossAction.Report("eu1", 1, 2),
+            new PayoutWaitQuery(),
+            new PayoutWaitQuery.Report(null));
 
     private static final Map<OperatorAction<?>, Object> REPORT_BY_ACTION = Stream.of(
                     LEDGER_SAMPLES, ACCOUNT_SAMPLES, OWNER_SAMPLES, FUNDS_SAMPLES, PAYOUT_SAMPLES, REGION_SAMPLES)

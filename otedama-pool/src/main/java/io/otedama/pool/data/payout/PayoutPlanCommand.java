@@ -11,6 +11,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.operator.BackUpAction;
+import io.otedama.operator.PayoutWaitQuery;
 import io.otedama.payment.PaymentPlanner;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutPlan;
@@ -52,6 +53,9 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
                     + " before you pay from it");
         }
         Network chain = coin().network(ledger).orElse(null);
+        if (chain != null && ledger.listensForSecondPool() && isInUse()) {
+            requireStartupChecks(chain);
+        }
         PaymentPolicy policy = chain == null ? options.policy() : options.policy(location(), coin(), chain);
         long now = PoolClock.system().epochMillis();
         long rejectedSinceMillis = now - PaymentPlanner.REFUSED_REST.toMillis();
@@ -89,6 +93,17 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
                     + suggest(PAYOUT_STATUS.command()));
         }
         return ExitCode.OK;
+    }
+
+    /** A copy of a main pool lists the same balances as the original, and takes some seconds to learn that it is one. */
+    private void requireStartupChecks(Network chain) {
+        String reason = new RequestSender(data())
+                .preview(chain, new PayoutWaitQuery(), PayoutWaitQuery.Report.class)
+                .orElseThrow(() -> new PoolException(RequestSender.NOT_TAKEN))
+                .reason();
+        if (reason != null) {
+            throw new PoolException(reason);
+        }
     }
 
     /** Operators pay from the plan, so a restore must not be able to take back what it shows. */

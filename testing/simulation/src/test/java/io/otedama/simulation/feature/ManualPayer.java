@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.OfflineLedger;
+import io.otedama.operator.PayoutWaitQuery;
 import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.OwnEntries;
 import io.otedama.simulation.world.World;
@@ -76,7 +77,18 @@ public final class ManualPayer {
         if (world.host().isUp()) {
             isHeld = Issue.of(world.host().health()).stream().map(Issue::key).anyMatch(HOLDS::contains);
         }
-        return !isHeld && payments.lost().isEmpty() && (world.host().isUp() || !isCluster());
+        return !isHeld && payments.lost().isEmpty() && (world.host().isUp() ? !isPlanRejected() : !isCluster());
+    }
+
+    /** A main pool shows no plan until its servers can report a copy of it. */
+    private boolean isPlanRejected() {
+        return world.choices().isChosen("regions")
+                && world.poolCoin(world.coin())
+                                .treasury()
+                                .operatorLedger()
+                                .preview(new PayoutWaitQuery())
+                                .reason()
+                        != null;
     }
 
     private boolean isCluster() {
