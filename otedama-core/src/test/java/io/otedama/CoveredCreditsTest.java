@@ -12,6 +12,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.offline.StoredLedger;
 import io.otedama.operator.CorrectionAction;
+import io.otedama.operator.RewardSharingAction;
 import io.otedama.spi.FundsRecord;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -95,17 +96,21 @@ class CoveredCreditsTest {
 
     @Test
     void stoppedPoolNeedsItsWalletIfTheSettingsNameOne() {
+        RewardSharingAction share =
+                new RewardSharingAction(RewardSharing.byList(recoverReward(), Map.of(ALICE, REWARD), "lost"));
         rig.gate().write(FundsRecord.rewardsChecked(rig.now(), 1));
         rig.pool.pool.close();
         StoredLedger stopped = new StoredLedger(Network.BITCOIN_REGTEST, null, at -> {}, note -> {});
         CorrectionAction refund = new CorrectionAction(REFUND);
         assertThat(stopped.preview(rig.pool.journal, refund).amount()).isEqualTo(COIN);
+        assertThat(stopped.preview(rig.pool.journal, share).credits()).containsEntry(ALICE, REWARD);
 
         stopped.comparedWith(ledger -> {
             throw new PoolException("connection refused");
         });
 
         assertThatThrownBy(() -> stopped.preview(rig.pool.journal, refund)).hasMessageContaining("connection refused");
+        assertThatThrownBy(() -> stopped.preview(rig.pool.journal, share)).hasMessageContaining("connection refused");
     }
 
     @Test

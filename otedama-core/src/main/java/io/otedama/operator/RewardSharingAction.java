@@ -24,6 +24,7 @@ import io.otedama.spi.FundsRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Shares recovered rewards among miners, or writes them off. Each reward takes one journal record. */
@@ -116,7 +117,9 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
                     + (servers.size() == 1 ? "the regional server " : "the regional servers ")
                     + String.join(", ", servers)
                     + ". Let the pool run until each has caught up. For one that is gone for good, run "
-                    + REGIONS_ACCEPT_LOSS.command());
+                    + servers.stream()
+                            .map(server -> REGIONS_ACCEPT_LOSS.command(server).toString())
+                            .collect(Collectors.joining(" or ")));
         }
     }
 

@@ -50,11 +50,7 @@ final class WalletCover {
                                 "of what the ledger has booked is missing from the wallet. Send the coins first, and book at most what is missing"));
     }
 
-    /**
-     * Requires that the wallet still covers the miners once they are owed this much more. Only the ledger limits the amount where
-     * waiting would not help: before a payment to {@linkplain UnknownPayeesException unknown payees} is booked, and for a stopped
-     * pool without its settings, which {@code OfflineCorrections} has no way to name.
-     */
+    /** Requires that the wallet still covers the miners once they are owed this much more. */
     void requireSpare(long amount) {
         RestoreState restore = ledger.gate().ask(Accounting::restore);
         // The deprecated procedure repeats lost credits before it books their payments, and until then the ledger pays
@@ -66,9 +62,7 @@ final class WalletCover {
         try {
             reading = read();
         } catch (WalletUnreadException e) {
-            boolean cannotWait =
-                    e.getCause() instanceof UnknownPayeesException || e.getCause() instanceof UnknownSettingsException;
-            if (cannotWait
+            if (isLeftToLedger(e)
                     && (restore.isUnreconciled() || amount <= ledger.gate().ask(WalletCover::receivedByPool))) {
                 return;
             }
@@ -86,7 +80,7 @@ final class WalletCover {
     /**
      * Requires that the wallet has the coins of recovered rewards besides all else that the ledger has booked. The pool's own money
      * does not count, because it would hide a reward that is in the ledger twice. After an old copy, the deprecated procedure shares
-     * rewards that the wallet has paid out already, and so does the operator before booking a payment to unknown payees.
+     * rewards that the wallet has paid out already.
      *
      * @param credited the part of the rewards that does not go to {@code pool:fee}
      */
@@ -98,7 +92,7 @@ final class WalletCover {
         try {
             missing = read().map(surplus -> -surplus.unexplained()).orElse(0L);
         } catch (WalletUnreadException e) {
-            if (e.getCause() instanceof UnknownPayeesException) {
+            if (isLeftToLedger(e)) {
                 return;
             }
             throw e;
@@ -109,6 +103,15 @@ final class WalletCover {
                     + " the same amount with " + LEDGER_WITHDRAW.command().coin(ledger.chain())
                     + ". Otherwise book any withdrawals first, or send the missing coins to the wallet");
         }
+    }
+
+    /**
+     * Returns whether only the ledger limits a credit, because waiting would not help. That is so before a payment to
+     * {@linkplain UnknownPayeesException unknown payees} is booked, and for a stopped pool without its settings, which
+     * {@code OfflineCorrections} and the option {@code --data} do not name.
+     */
+    private static boolean isLeftToLedger(WalletUnreadException e) {
+        return e.getCause() instanceof UnknownPayeesException || e.getCause() instanceof UnknownSettingsException;
     }
 
     /** Returns the pool's own money that came from rewards and deposits, as opposed to what {@code reserve=} declares. */

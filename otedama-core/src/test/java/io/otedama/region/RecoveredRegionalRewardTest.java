@@ -40,7 +40,8 @@ class RecoveredRegionalRewardTest extends RegionFixture {
     @Test
     void itIsSharedOnceEachServerHasCaughtUpOrIsGivenUp() throws InterruptedException {
         RewardSharing list = RewardSharing.byList(BLOCK, Map.of(BOB, RegionRig.REWARD), "lost");
-        assertThatThrownBy(() -> share(list)).hasMessageContainingAll("servers eu, us.", "regions accept-loss");
+        assertThatThrownBy(() -> share(list))
+                .hasMessageContainingAll("servers eu, us.", "regions accept-loss eu", "regions accept-loss us");
 
         main.acceptLoss("us");
         assertThatThrownBy(() -> share(list)).hasMessageContaining("server eu.");
