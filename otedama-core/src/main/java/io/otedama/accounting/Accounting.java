@@ -224,6 +224,7 @@ public final class Accounting implements AutoCloseable {
         }
         state.earnings.onBoot(isUpgrade);
         state.restoreOffsets.onBoot();
+        state.recovered.onBoot(boot.epochMillis());
     }
 
     private void applyCorrection(CorrectionRecord correction) {

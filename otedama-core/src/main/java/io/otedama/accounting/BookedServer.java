@@ -127,7 +127,8 @@ public final class BookedServer {
     }
 
     boolean isBehind(long epochMillis) {
-        return Math.max(untilMillis, lossAcceptedMillis) < epochMillis;
+        long completeUntilMillis = replaced == null ? untilMillis : replaced.fromMillis();
+        return Math.max(completeUntilMillis, lossAcceptedMillis) < epochMillis;
     }
 
     /** Returns the records that the server no longer has, and that keep its later ones from being booked. */

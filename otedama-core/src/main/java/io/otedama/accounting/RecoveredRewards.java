@@ -140,6 +140,15 @@ public final class RecoveredRewards {
         byBlock.put(listed.block(), new Reward(listed.block(), listed.height(), listed.amount(), credits, 0));
     }
 
+    /** Dates the rewards that an earlier release has recovered by the upgrade, which is the latest that they can be. */
+    void onBoot(long epochMillis) {
+        if (state.rules.datesRecoveries()) {
+            byBlock.replaceAll((block, reward) -> reward.isUnassigned() && reward.recoveredMillis == 0
+                    ? new Reward(block, reward.height, reward.amount, reward.credits, epochMillis)
+                    : reward);
+        }
+    }
+
     private void distribute(Reward reward, AccountAmounts credits) {
         postUnassigned(-reward.amount);
         credits.forEach((account, amount) -> state.ledger.post(account, Bucket.PAYABLE, amount));

@@ -8,10 +8,10 @@ import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.Bucket;
 import io.otedama.spi.FundsRecord;
+import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 @Tag(Tags.SLOW)
 class RecoveredRegionalRewardTest extends RegionFixture {
     private static final Hash256 BLOCK = Hash256.ofDisplay("0a".repeat(Hash256.BYTES));
+    private static final RewardSharing TO_BOB = RewardSharing.byList(BLOCK, Map.of(BOB, RegionRig.REWARD), "lost");
 
-    @BeforeEach
-    void recoverWhileServersAreDown() throws InterruptedException {
+    private void recoverWhileServersAreDown() throws InterruptedException {
         start();
         rig.us.start();
         eu.mine(ALICE, 1);
@@ -39,21 +39,49 @@ class RecoveredRegionalRewardTest extends RegionFixture {
 
     @Test
     void itIsSharedOnceEachServerHasCaughtUpOrIsGivenUp() throws InterruptedException {
-        RewardSharing list = RewardSharing.byList(BLOCK, Map.of(BOB, RegionRig.REWARD), "lost");
-        assertThatThrownBy(() -> share(list))
+        recoverWhileServersAreDown();
+        assertThatThrownBy(() -> share(TO_BOB))
                 .hasMessageContainingAll("servers eu, us.", "regions accept-loss eu", "regions accept-loss us");
 
         main.acceptLoss("us");
-        assertThatThrownBy(() -> share(list)).hasMessageContaining("server eu.");
+        assertThatThrownBy(() -> share(TO_BOB)).hasMessageContaining("server eu.");
 
         eu.start().mine(ALICE, 1);
         rig.assertAllBooked();
-        share(list);
+        share(TO_BOB);
         assertThat(rig.balance(BOB, Bucket.PAYABLE)).isEqualTo(RegionRig.REWARD);
     }
 
     @Test
-    void aSnapshotKeepsWhichServersItWaitsFor() {
+    void itWaitsForTheEarlierJournalOfAServerThatStartsOnAnEmptyOne() throws InterruptedException {
+        recoverWhileServersAreDown();
+        main.acceptLoss("us");
+        eu.journal = new FaultyJournal();
+        eu.start().mine(ALICE, 1);
+        rig.assertAllBooked();
+
+        assertThatThrownBy(() -> share(TO_BOB)).hasMessageContaining("server eu.");
+
+        main.acceptLoss("eu");
+        share(TO_BOB);
+        assertThat(rig.balance(BOB, Bucket.PAYABLE)).isEqualTo(RegionRig.REWARD);
+    }
+
+    @Test
+    void itAlsoWaitsIfAnEarlierReleaseRecoveredIt() throws InterruptedException {
+        int currentFormat = main.journal.bootFormat;
+        main.journal.bootFormat = 16;
+        recoverWhileServersAreDown();
+        main.stop();
+        main.journal.bootFormat = currentFormat;
+        main.start();
+
+        assertThatThrownBy(() -> share(TO_BOB)).hasMessageContaining("servers eu, us.");
+    }
+
+    @Test
+    void aSnapshotKeepsWhichServersItWaitsFor() throws InterruptedException {
+        recoverWhileServersAreDown();
         main.acceptLoss("us");
 
         try (Accounting loaded = Accounting.restored(main.journal, main.ledger().state())) {
@@ -63,7 +91,8 @@ class RecoveredRegionalRewardTest extends RegionFixture {
     }
 
     @Test
-    void itCanBeWrittenOffMeanwhile() {
+    void itCanBeWrittenOffMeanwhile() throws InterruptedException {
+        recoverWhileServersAreDown();
         share(RewardSharing.writeOff("lost"));
 
         assertThat(rig.balance("pool:fee", Bucket.PAYABLE)).isEqualTo(RegionRig.REWARD);
