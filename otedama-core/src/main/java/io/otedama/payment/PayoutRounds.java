@@ -19,8 +19,10 @@ import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.spi.ComponentHealth;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PayoutRounds {
     private static final Log LOG = Log.of(PayoutRounds.class);
+
+    /** A comparison reads the wallet's history, so during a hold one that has passed is not repeated in every round. */
+    static final Duration HELD_COMPARISON_INTERVAL = Duration.ofMinutes(1);
 
     private final PaymentContext context;
     private final PaymentLedger ledger;
@@ -85,6 +90,7 @@ final class PayoutRounds {
     // Confined to the payment thread.
     private Optional<String> receiptFailure = Optional.empty();
     private Optional<String> loggedHold = Optional.empty();
+    private OptionalLong agreedDuringHoldNs = OptionalLong.empty();
 
     /** Accounts that the current run has yet to pay. Others wait for the next run. */
     private final PayoutQueue unpaid = new PayoutQueue();
@@ -291,14 +297,19 @@ final class PayoutRounds {
 
     /** Compares wallet and journal as a run would, but leaves the operator time to book a manual payment. */
     private Optional<Occurrence> differenceFromWallet() {
-        if (ledger.restore().isUnreconciled()) {
+        SendsNotInJournal sends = broadcastCheck.comparison().sends();
+        long nowNs = context.clock().nanoTime();
+        boolean hasJustAgreed = agreedDuringHoldNs.isPresent()
+                && nowNs - agreedDuringHoldNs.getAsLong() < HELD_COMPARISON_INTERVAL.toNanos();
+        if ((hasJustAgreed && !sends.isDecisionOverdue()) || ledger.restore().isUnreconciled()) {
             return Optional.empty();
         }
         try {
+            agreedDuringHoldNs = OptionalLong.empty();
             broadcastCheck.comparison().checkForPending();
+            agreedDuringHoldNs = OptionalLong.of(nowNs);
             return Optional.empty();
         } catch (PaymentsHeldException e) {
-            SendsNotInJournal sends = broadcastCheck.comparison().sends();
             return sends.anyUnrecorded().isEmpty() || sends.isDecisionOverdue()
                     ? Optional.of(e.obstacle().withDetail(String.valueOf(e.getMessage())))
                     : Optional.empty();

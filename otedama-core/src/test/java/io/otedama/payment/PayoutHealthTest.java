@@ -247,10 +247,27 @@ class PayoutHealthTest {
     }
 
     @Test
+    void aPauseRepeatsAPassedComparisonOnlyAfterAnInterval() throws Exception {
+        rig.bootWithNewestRules();
+        rig.settle(1);
+        rig.run.hold("for a week");
+        rig.round();
+        rig.wallet.forgotten.add(rig.wallet.transactions().get(0).txid());
+
+        rig.round();
+        assertThat(rig.run.health().code()).isEqualTo("PAYMENTS_PAUSED");
+
+        rig.clock.advance(PayoutRounds.HELD_COMPARISON_INTERVAL);
+        rig.round();
+        assertThat(rig.run.health().code()).isEqualTo("WALLET_LACKS_PAYMENTS");
+    }
+
+    @Test
     void aManualPaymentDuringAPauseIsReportedOnlyOnceItsBookingIsOverdue() {
         rig.run.hold("paying by hand");
         rig.round();
         rig.sendExternally(1, 7_000);
+        rig.clock.advance(PayoutRounds.HELD_COMPARISON_INTERVAL);
 
         rig.round();
         assertThat(rig.run.health().code()).isEqualTo("PAYMENTS_PAUSED");
