@@ -35,6 +35,7 @@ import java.io.PrintStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -330,6 +331,21 @@ class EmbeddedRegionsIT {
         assertThatThrownBy(slow::start)
                 .hasMessageContaining("still connecting")
                 .hasMessageNotContaining("regions.servers");
+    }
+
+    @Test
+    void planWarnsIfTheRunningMainPoolCannotBeAsked() throws IOException {
+        Otedama main = mainPool().start();
+        try (main) {
+            Path requests = directory.resolve("main/requests");
+            Files.move(requests, requests.resolveSibling("moved"));
+            Files.createFile(requests);
+
+            CommandRun plan = command("main", "payout", "plan");
+
+            assertThat(plan.exitCode()).as(plan.err()).isZero();
+            assertThat(plan.err()).contains("could not be asked");
+        }
     }
 
     @Test

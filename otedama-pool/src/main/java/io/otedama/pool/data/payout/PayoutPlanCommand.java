@@ -97,10 +97,17 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
 
     /** A copy of a main pool lists the same balances as the original, and takes some seconds to learn that it is one. */
     private void requireStartupChecks(Network chain) {
-        String reason = new RequestSender(data())
-                .preview(chain, new PayoutWaitQuery(), PayoutWaitQuery.Report.class)
-                .orElseThrow(() -> new PoolException(RequestSender.NOT_TAKEN))
-                .reason();
+        PayoutWaitQuery.Report report;
+        try {
+            report = new RequestSender(data())
+                    .preview(chain, new PayoutWaitQuery(), PayoutWaitQuery.Report.class)
+                    .orElseThrow(() -> new PoolException(RequestSender.NOT_TAKEN));
+        } catch (PoolException e) { // Any user who can read the journal may see a plan, on any cluster node.
+            output().printMessage("the running pool could not be asked whether it is a second main pool. Before you"
+                    + " pay from this plan, repeat the command as the pool's user, in a cluster on the leader's host");
+            return;
+        }
+        String reason = report.reason();
         if (reason != null) {
             throw new PoolException(reason);
         }
