@@ -241,11 +241,13 @@ class BackupOnS3IT {
 
     private void settleWithCarol() throws IOException {
         feed.read(pool);
-        Response response;
-        do { // A restored pool first checks the backup for what it lacks.
-            response = pool.settle("carol", feed.earned("carol"));
-        } while (response.body().toString().contains("payouts wait until"));
-        response.requireSuccess();
+        // A restored pool first checks the backup for what it lacks.
+        await().pollInSameThread()
+                .pollInterval(BackupHost.POLL)
+                .until(
+                        () -> pool.settle("carol", feed.earned("carol")),
+                        response -> !response.body().toString().contains("payouts wait until"))
+                .requireSuccess();
         settled = feed.earned("carol");
     }
 
