@@ -96,14 +96,14 @@ public final class LedgerWarnings {
         String detail = "pending payments that no wallet is tracking: " + open.size()
                 + ". They are not rebroadcast if a node drops them. Configure the wallet"
                 + " that made them until they are confirmed, or stop the pool and use "
-                + PAYOUT_RUN.command().coin(network);
+                + PAYOUT_RUN.command().coin(network).with("--wallet", "URL");
         return () -> !paysManually || clock.epochMillis() - sinceMillis > MEMPOOL_EXPIRY_MILLIS
                 ? ComponentHealth.degraded("payments", detail)
                         .dueTo(
                                 HealthCode.PAYMENTS_UNTRACKED,
                                 "Configure the wallet that made them until they are confirmed, and " + Reload.advice()
                                         + ". Or stop the pool and use "
-                                        + PAYOUT_RUN.command().coin(network) + ".")
+                                        + PAYOUT_RUN.command().coin(network).with("--wallet", "URL") + ".")
                 : ComponentHealth.up("payments", detail);
     }
 
@@ -125,7 +125,7 @@ public final class LedgerWarnings {
                 + LEDGER_SHOW.command().coin(coin.ticker()) + " has their balances";
         String remedy = "Add the coin to 'merged' again until they are paid, and " + Reload.advice()
                 + ". Or stop the pool and use "
-                + PAYOUT_RUN.command().coin(coin.ticker()) + " or "
+                + PAYOUT_RUN.command().coin(coin.ticker()).with("--wallet", "URL") + " or "
                 + PAYOUT_PAID.command().coin(coin.ticker()) + ". Lower the minimum payout to pay small balances.";
         LOG.warn("{}. {}", detail, remedy);
         return ComponentHealth.degraded("payments " + coin.ticker(), detail)

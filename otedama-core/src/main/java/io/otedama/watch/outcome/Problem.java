@@ -102,7 +102,7 @@ enum Problem {
             HealthCode.UNPAYABLE_COIN_REMOVED,
             chain -> "Add the coin to merged again until they are paid, and " + Reload.advice()
                     + ". Or stop the pool and use "
-                    + PAYOUT_RUN.command().coin(chain) + " or "
+                    + PAYOUT_RUN.command().coin(chain).with("--wallet", "URL") + " or "
                     + PAYOUT_PAID.command().coin(chain) + ". Lower the minimum payout to pay small balances."),
     UNASSIGNED(
             Kind.UNPAYABLE,
