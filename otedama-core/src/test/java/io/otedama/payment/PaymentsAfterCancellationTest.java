@@ -202,6 +202,54 @@ class PaymentsAfterCancellationTest {
         rig.settle(2);
     }
 
+    private void returnFromFormerWallet() {
+        cancel();
+        mineAbandoned();
+        rig.wallet.forgotten.add(abandoned.txid());
+    }
+
+    @Test
+    void aPaymentThatReturnsFromAFormerWalletIsNotRepeated() {
+        returnFromFormerWallet();
+
+        rig.dueRound();
+        assertThat(rig.dueRound().reason()).contains("payout paid " + abandoned.txid());
+        assertThat(List.of(rig.received(1), rig.received(2))).containsOnly(OWED);
+        var waiting = raised(HealthCode.CANCELLED_PAYMENT_MAY_CONFIRM, rig.run::health);
+
+        rig.recordManualPayment(abandoned.txid(), 1, OWED);
+        rig.recordManualPayment(abandoned.txid(), 2, OWED);
+        rig.dueRound();
+        waiting.assertEnded();
+    }
+
+    @Test
+    void aFormerWalletsPaymentThatIsBookedStopsNoLaterOne() throws Exception {
+        returnFromFormerWallet();
+        rig.recordManualPayment(abandoned.txid(), 1, OWED);
+        rig.recordManualPayment(abandoned.txid(), 2, OWED);
+        rig.reboot();
+        rig.credit(3, OWED);
+
+        rig.dueRound();
+        rig.wallet.mine(1);
+
+        assertThat(List.of(rig.received(1), rig.received(2), rig.received(3))).containsOnly(OWED);
+    }
+
+    /** Its miners may have been paid again already, and then have no balance to book it against. */
+    @Test
+    void aPaymentThatReturnsFromAFormerWalletCanBeIgnored() {
+        returnFromFormerWallet();
+        rig.dueRound();
+        var waiting = raised(HealthCode.CANCELLED_PAYMENT_MAY_CONFIRM, rig.run::health);
+
+        rig.runCommand(run -> run.ignoreSends(List.of(abandoned.txid()), "the pool bears it"));
+        rig.dueRound();
+
+        waiting.assertEnded();
+    }
+
     /** Such a transaction cannot be booked, so ignoring it is the last step of booking it by hand. */
     @Test
     void aReturnedPaymentWithUnknownPayeesCanBeIgnored() {

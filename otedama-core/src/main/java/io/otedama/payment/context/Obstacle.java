@@ -96,8 +96,7 @@ public enum Obstacle {
     CANCELLED_MAY_CONFIRM(
             HealthCode.CANCELLED_PAYMENT_MAY_CONFIRM,
             "If the transaction that created that input is unconfirmed, wait for the next blocks; if it has left the"
-                    + " mempool, rebroadcast it, or abandon it in the wallet. Otherwise unlock or spend the input, as"
-                    + " the detail says."),
+                    + " mempool, rebroadcast it, or abandon it in the wallet. Otherwise do as the detail says."),
     OTHER_WALLET(
             HealthCode.PAYMENT_FROM_OTHER_WALLET,
             "Configure that wallet until the payment is final, and " + Reload.advice() + "."),

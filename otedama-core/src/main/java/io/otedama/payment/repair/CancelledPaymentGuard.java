@@ -1,13 +1,17 @@
 package io.otedama.payment.repair;
 
+import static io.otedama.operation.Operation.PAYOUT_HOLD;
 import static io.otedama.operation.Operation.PAYOUT_IGNORE;
+import static io.otedama.operation.Operation.PAYOUT_PAID;
 
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.ObstacleException.PaymentsWaitException;
 import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentJournal.KnownTransactions;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.TransactionState;
@@ -60,6 +64,9 @@ public final class CancelledPaymentGuard {
     /** Whether the operator has accepted the risk, for the transactions that the journal has been searched for. */
     private final Map<Hash256, Boolean> riskAccepted = RecentMap.byAge(MAX_TRANSACTIONS);
 
+    /** Returned transactions that the whole journal has been searched for in vain. */
+    private final Set<Hash256> unbooked = RecentMap.set(MAX_TRANSACTIONS);
+
     private boolean isJournalRead;
 
     CancelledPaymentGuard(PaymentContext context) {
@@ -95,7 +102,9 @@ public final class CancelledPaymentGuard {
             List<TxOutPoint> inputs = pending.getOrDefault(txid, List.of());
             if (invalidated.contains(txid)) {
                 inputs.stream().limit(MAX_INPUTS_PER_TRANSACTION).forEach(toSpend::add);
-            } else if (!isLive(state)) { // The check before the broadcast deals with one that has returned.
+            } else if (isLive(state)) {
+                requireBooked(txid);
+            } else {
                 requireNoRival(txid, state.conflict() != null || !Collections.disjoint(inputs, spentByOpen));
                 toSpend.addAll(spendableInputs(txid, inputs));
             }
@@ -105,6 +114,38 @@ public final class CancelledPaymentGuard {
             requireConflicts(states, usable(toSpend));
         }
         return toSpend;
+    }
+
+    /** The comparison with the wallet deals with a transaction that has returned, unless a former wallet has made it. */
+    private void requireBooked(Hash256 txid) {
+        if (isUnbookedInFormerWallet(txid)) {
+            Network chain = context.ledger().network();
+            throw new PaymentsWaitException(
+                    Obstacle.CANCELLED_MAY_CONFIRM,
+                    "the cancelled transaction " + txid + " of a former wallet has returned, and its miners would be"
+                            + " paid twice. Once it has confirmed, book all that it paid them with "
+                            + PAYOUT_PAID.command(txid).coin(chain)
+                            + ". If they have been paid again already, accept that with "
+                            + PAYOUT_IGNORE
+                                    .command(txid)
+                                    .with("--reason", "paid-twice")
+                                    .coin(chain));
+        }
+    }
+
+    private boolean isUnbookedInFormerWallet(Hash256 txid) {
+        if (context.wallet().find(txid).isPresent() || isRiskAccepted(txid)) {
+            return false;
+        }
+        // The ledger's state has the verdicts since the last search.
+        long fromSequence = unbooked.contains(txid) ? context.ledger().lastSequence() : 0;
+        KnownTransactions known = context.ledger().history().transactionsFrom(fromSequence);
+        if (known.accounted().contains(txid) || known.manual().containsKey(txid)) {
+            unbooked.remove(txid);
+            return false;
+        }
+        unbooked.add(txid);
+        return true;
     }
 
     private List<TxOutPoint> usable(Set<TxOutPoint> utxos) {
@@ -136,8 +177,10 @@ public final class CancelledPaymentGuard {
                         "the cancelled transaction " + txid + " could still confirm and pay its miners twice, because"
                                 + " the wallet does not spend its input " + inputs.get(0)
                                 + ". If that is locked, release it with lockunspent true, or with thaw on Monero."
-                                + " Otherwise spend it yourself, from the wallet that has it. If you cannot, accept"
-                                + " the risk with "
+                                + " If a former wallet has it, run "
+                                + PAYOUT_HOLD.command().coin(context.ledger().network())
+                                + ", spend it from that wallet, and release the hold only once that is final. If you cannot"
+                                + " spend it, accept the risk with "
                                 + PAYOUT_IGNORE
                                         .command(txid)
                                         .with("--reason", "input-unspendable")
@@ -146,16 +189,21 @@ public final class CancelledPaymentGuard {
         });
     }
 
-    /** Returns those of the transactions that are cancelled, and in neither the chain nor the mempool, but still valid. */
-    List<Hash256> stillValid(List<Hash256> txids) {
+    /** Returns those of the transactions that are cancelled but still valid, or have returned from a former wallet. */
+    List<Hash256> withRisk(List<Hash256> txids) {
         loadJournal();
         loadAbandoned();
         Map<Hash256, TransactionState> states = states(context.ledger().open());
-        states.values().removeIf(state -> !isValidButUnsent(state));
-        return txids.stream().filter(states::containsKey).toList();
+        return txids.stream()
+                .filter(txid -> {
+                    TransactionState state = states.get(txid);
+                    return state != null
+                            && (isValidButUnsent(state) || (isLive(state) && isUnbookedInFormerWallet(txid)));
+                })
+                .toList();
     }
 
-    /** Records the operator's decision to pay without a conflict. The transaction still holds payouts if it returns. */
+    /** Records the operator's decision to pay without a conflict. A transaction of this wallet still holds payouts if it returns. */
     void acceptRisk(Hash256 txid, String reason) {
         riskAccepted.remove(txid);
         context.ledger().recordIgnored(riskNoteId(txid), reason);
@@ -227,8 +275,17 @@ public final class CancelledPaymentGuard {
         return pending.containsKey(txid);
     }
 
+    /** Stops tracking the {@link #returned} transactions that have confirmed. Call it once all of the wallet's sends have a verdict. */
+    void settleConfirmed(Map<Hash256, TransactionState> returned) {
+        returned.forEach((txid, state) -> {
+            if (state.status() == Status.CONFIRMED && !isUnbookedInFormerWallet(txid)) {
+                settle(txid);
+            }
+        });
+    }
+
     /** Stops tracking a transaction that cannot confirm, or that has confirmed and is accounted for. */
-    void settle(Hash256 txid) {
+    private void settle(Hash256 txid) {
         pending.remove(txid);
         invalidated.remove(txid);
         settled.add(txid);

@@ -354,8 +354,8 @@ public final class OperatorDecisions {
         Map<Hash256, Long> unbookedFees = new HashMap<>();
         List<WalletSend> unrecorded = findUnrecorded();
         handled.addAll(sends.dismissOutflows(txids, reason)); // That may have been their first sight.
-        List<Hash256> stillValid = cancelledPayments.stillValid(txids);
-        handled.addAll(stillValid);
+        List<Hash256> withRisk = cancelledPayments.withRisk(txids);
+        handled.addAll(withRisk);
         List<WalletSend> selected = choose(unrecorded, txids, handled);
         requireNoReturnedPayment(unrecorded, selected);
         for (WalletSend send : selected) {
@@ -365,7 +365,7 @@ public final class OperatorDecisions {
             }
             chosen.add(send.txid());
         }
-        stillValid.forEach(txid -> cancelledPayments.acceptRisk(txid, reason));
+        withRisk.forEach(txid -> cancelledPayments.acceptRisk(txid, reason));
         if (txids.isEmpty() && chosen.isEmpty() && !lost.isEmpty()) {
             throw new PoolException(
                     "no transaction is waiting to be booked or ignored, and a lost block must be named explicitly: "

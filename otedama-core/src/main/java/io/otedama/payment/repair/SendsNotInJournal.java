@@ -90,11 +90,7 @@ public final class SendsNotInJournal {
         noteHeld(holding);
         if (holding.isEmpty()) {
             history.onAllJudged();
-            returned.forEach((txid, state) -> {
-                if (state.status() == TransactionState.Status.CONFIRMED) {
-                    cancelledPayments.settle(txid);
-                }
-            });
+            cancelledPayments.settleConfirmed(returned);
         }
         return holding;
     }
