@@ -394,11 +394,11 @@ public final class OperatorDecisions {
             if (!send.payeesUnknown()
                     && !cancelled.getOrDefault(send.txid(), List.of()).isEmpty()) {
                 PrintedCommand remedy = sends.ofRestore(unrecorded).contains(send)
-                        ? LEDGER_RECONCILE.command()
-                        : PAYOUT_BOOK.command(send.txid());
+                        ? LEDGER_RECONCILE.command().coin(ledger.network())
+                        : PAYOUT_BOOK.command(send.txid()).coin(ledger.network());
                 throw new PoolException("nothing more was ignored: transaction " + send.txid()
                         + " is a cancelled payment that has returned, and its miners would be paid twice; run "
-                        + remedy.coin(ledger.network()) + " instead");
+                        + remedy + " instead");
             }
         }
     }
