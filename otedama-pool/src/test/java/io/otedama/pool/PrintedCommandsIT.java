@@ -222,6 +222,9 @@ class PrintedCommandsIT {
         Set<String> lines = printedCommands();
         assertThat(lines).contains("otedama payout book all --coin COIN", "otedama payout plan");
         assertThat(lines.remove(Operation.PAYOUT_RUN.command().line())).isTrue();
+        String runWithWallet =
+                Operation.PAYOUT_RUN.command().with("--wallet", "URL").line();
+        assertThat(lines.remove(runWithWallet)).isTrue();
         assertThat(lines.remove(Operation.STORE_REBUILD.command().line())).isTrue();
         createSamples();
         List<String> rejected = new ArrayList<>();
@@ -234,6 +237,7 @@ class PrintedCommandsIT {
                 }
             }
             runOnPool(Operation.PAYOUT_RUN.command().line(), rejected);
+            runOnPool(runWithWallet.replace("URL", node.url()), rejected);
             runOnPool(Operation.STORE_REBUILD.command().line(), rejected);
         }
         assertThat(rejected).isEmpty();
