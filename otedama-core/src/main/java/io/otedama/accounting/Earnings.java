@@ -52,6 +52,9 @@ import org.jspecify.annotations.Nullable;
  * template comes within 30 days. The wallet's own transactions and the pool's own coinbases are not receipts.
  */
 public final class Earnings {
+    /** An unassigned payment may be a short one if it is at least a tenth of the oldest unpaid day. */
+    private static final int SHORTEST_PAYMENT_DIVISOR = 10;
+
     /**
      * A payment from an upstream pool that the ledger has recorded.
      *
@@ -419,11 +422,18 @@ public final class Earnings {
 
     /**
      * Returns when an account's payment becomes overdue. An upstream pays nothing below its minimum payout, which is taken to be
-     * the pool's own unless it has paid less.
+     * the pool's own unless it has paid less. A payment that matches no work counts too, because it may be a short one, unless it
+     * is so small that any stranger could have sent it.
      */
     public OptionalLong overdueMillis(EarningsAccount account, long minimumPayout) {
-        return account.overdueMillis(
-                shared(account).mapToLong(WalletReceipt::amount).reduce(minimumPayout, Math::min));
+        long oldestDay = account.unsettledDays().values().stream().findFirst().orElse(0L);
+        Stream<WalletReceipt> unassigned = waiting.list().stream()
+                .filter(paid -> accountOf(paid).equals(account)
+                        && paid.amount() >= oldestDay / SHORTEST_PAYMENT_DIVISOR
+                        && waiting.isCovered(paid, unassigned()));
+        return account.overdueMillis(Stream.concat(shared(account), unassigned)
+                .mapToLong(WalletReceipt::amount)
+                .reduce(minimumPayout, Math::min));
     }
 
     /** Returns the accounts in the current settings whose payment is overdue, for reading on the ledger's thread. */

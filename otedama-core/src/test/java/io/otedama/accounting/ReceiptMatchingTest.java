@@ -166,6 +166,17 @@ class ReceiptMatchingTest {
     }
 
     @Test
+    void workBelowTheMinimumPayoutIsOverdueOnceAShortPaymentHasArrived() {
+        start("daily");
+        rig.mine(1, "alice", 100);
+        rig.receive(30, 40, false);
+
+        assertThat(rig.unassigned()).isEqualTo(40);
+        assertThat(rig.ledger.accounting.earnings().overdueMillis(rig.account(), 1_000))
+                .hasValue(EarningsRig.millis(4 * 24));
+    }
+
+    @Test
     void aReleasedJournalKeepsAPaymentWithTheOldestDay() {
         start(16, "daily");
 
