@@ -224,6 +224,24 @@ class PaymentsAfterCancellationTest {
     }
 
     @Test
+    void aFormerWalletsPaymentHoldsPayoutsUntilAllOfItIsBooked() throws Exception {
+        rig.bootWithNewestRules();
+        returnFromFormerWallet();
+        rig.run.release();
+        rig.credit(3, OWED);
+        rig.dueRound();
+
+        rig.recordManualPayment(abandoned.txid(), 1, OWED);
+        rig.dueRound();
+        assertThat(rig.run.health().code()).isEqualTo("CANCELLED_PAYMENT_MAY_CONFIRM");
+
+        rig.recordManualPayment(abandoned.txid(), 2, OWED);
+        rig.dueRound();
+        rig.wallet.mine(1);
+        assertThat(List.of(rig.received(1), rig.received(2), rig.received(3))).containsOnly(OWED);
+    }
+
+    @Test
     void aFormerWalletsPaymentThatIsBookedStopsNoLaterOne() throws Exception {
         returnFromFormerWallet();
         rig.recordManualPayment(abandoned.txid(), 1, OWED);

@@ -199,6 +199,11 @@ public final class LedgerHistory {
         return journal().announcedLocks(ledger.lastPaymentMillis() - 1, ledger.lastSequence());
     }
 
+    /** See {@link PaymentJournal#sentBy}. Scans the journal. */
+    public long sentBy(Hash256 txid) {
+        return journal().sentBy(txid);
+    }
+
     /** Returns the ids of ignored transactions and blocks. Scans the journal. */
     public Set<Hash256> ignoredIds() {
         return journal().ignoredIds();

@@ -225,6 +225,20 @@ public final class PaymentJournal {
         return inputs;
     }
 
+    /** Returns the base units that a transaction of the pool sends to its payees; 0 if the journal lacks it. */
+    long sentBy(Hash256 txid) {
+        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
+            while (seek(cursor, record -> intent.wrap(record).type() == RecordType.PAYMENT_INTENT)) {
+                if (intent.inputs() > 0 && intent.txid().equals(txid)) {
+                    return IntStream.range(0, intent.outputs())
+                            .mapToLong(index -> intent.output(index).sent())
+                            .sum();
+                }
+            }
+        }
+        return 0;
+    }
+
     private List<TxOutPoint> intentInputs() {
         return IntStream.range(0, intent.inputs())
                 .mapToObj(intent::input)

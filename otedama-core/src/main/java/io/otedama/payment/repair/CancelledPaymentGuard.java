@@ -64,8 +64,8 @@ public final class CancelledPaymentGuard {
     /** Whether the operator has accepted the risk, for the transactions that the journal has been searched for. */
     private final Map<Hash256, Boolean> riskAccepted = RecentMap.byAge(MAX_TRANSACTIONS);
 
-    /** Returned transactions that the whole journal has been searched for in vain. */
-    private final Set<Hash256> unbooked = RecentMap.set(MAX_TRANSACTIONS);
+    /** The base units sent by each returned transaction whose booking the whole journal has been searched for in vain. */
+    private final Map<Hash256, Long> unbooked = RecentMap.byAge(MAX_TRANSACTIONS);
 
     private boolean isJournalRead;
 
@@ -138,13 +138,17 @@ public final class CancelledPaymentGuard {
             return false;
         }
         // The ledger's state has the verdicts since the last search.
-        long fromSequence = unbooked.contains(txid) ? context.ledger().lastSequence() : 0;
+        long fromSequence = unbooked.containsKey(txid) ? context.ledger().lastSequence() : 0;
         KnownTransactions known = context.ledger().history().transactionsFrom(fromSequence);
-        if (known.accounted().contains(txid) || known.manual().containsKey(txid)) {
+        long sent = unbooked.computeIfAbsent(txid, context.ledger().history()::sentBy);
+        // Its miners can be booked one at a time.
+        long booked = known.manual().getOrDefault(txid, Map.of()).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        if (known.accounted().contains(txid) || (booked > 0 && booked >= sent)) {
             unbooked.remove(txid);
             return false;
         }
-        unbooked.add(txid);
         return true;
     }
 
