@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.chain.Hash256;
 import io.otedama.health.HealthCode;
 import io.otedama.ledger.Bucket;
+import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.payment.context.PaymentTransactions;
@@ -119,6 +120,24 @@ class PaymentsAfterCancellationTest {
         rig.round();
 
         rig.assertSettled(2);
+    }
+
+    @Test
+    void paysAgainAfterReorgRemovesTheInputOfTwoCancelledPayments() throws Exception {
+        cancel();
+        rig.credit(3, OWED);
+        rig.dueRound();
+        Payment second = rig.query(ledger -> ledger.payments().open().get(0));
+        rig.wallet.mine(1);
+        rig.wallet.reorgOut(second.newest().txid(), true);
+        rig.wallet.mine(3);
+        rig.round();
+
+        rig.runCommand(run -> run.cancel(second.id()));
+        rig.dueRound();
+        rig.wallet.mine(3);
+
+        assertThat(List.of(rig.received(1), rig.received(2), rig.received(3))).containsOnly(OWED);
     }
 
     @Test

@@ -73,6 +73,9 @@ public final class FakeWallet implements Wallet {
     private final Set<TxOutPoint> locked = new HashSet<>();
     private final Map<Hash256, Integer> lostAt = new HashMap<>();
 
+    /** The heights at which reorgs removed these outputs, and so invalidated every transaction that spends one. */
+    private final Map<TxOutPoint, Integer> removedAt = new HashMap<>();
+
     /** Incoming payments, by txid. */
     public final Map<Hash256, WalletReceipt> incoming = new LinkedHashMap<>();
 
@@ -271,6 +274,7 @@ public final class FakeWallet implements Wallet {
         ownOutputs(transactionsById.get(txid)).keySet().forEach(utxos::remove);
         if (withInputs) {
             transactionsById.get(txid).inputs().forEach(utxos::remove);
+            transactionsById.get(txid).inputs().forEach(input -> removedAt.put(input, height));
             lostAt.put(txid, height);
         }
     }
@@ -838,6 +842,10 @@ public final class FakeWallet implements Wallet {
                 .filter(spentBy::containsKey)
                 .findFirst()
                 .map(i -> TransactionState.conflicted(spentBy.get(i)))
+                .or(() -> inputs.stream()
+                        .filter(removedAt::containsKey)
+                        .findFirst()
+                        .map(i -> TransactionState.lost(height - removedAt.get(i))))
                 .orElse(TransactionState.UNKNOWN);
     }
 
