@@ -268,25 +268,38 @@ public final class PoolLife {
                         options.file(), () -> options.load().federation())) {
             run.pool().addHealth(processHealth);
             run.whenAwaitingSync(onServing);
-            if (run.start()) {
-                onServing.run();
-                onStarted.run();
-                if (isNewLedger) {
-                    EarlierDataCheck.onNewLedger(
-                                    Objects.requireNonNull(settings.data()),
-                                    Network.named(run.pool().snapshot().network())
-                                            .orElse(null))
-                            .ifPresent(issue -> run.pool().addHealth(() -> issue));
+            try {
+                serve(run, peerReloader, onStarted);
+            } catch (RuntimeException e) {
+                // The application may close the engine at any time, and the steps after the engine's start then fail.
+                PoolState state = run.pool().state();
+                if (state != PoolState.DRAINING && state != PoolState.STOPPED) {
+                    throw e;
                 }
-                peerReloader.start(run.federation(), settings.federation());
-                new StartReport(run.settings(), options::written).log(run);
-                run.shutdownTrigger().join();
-                logShutdown(run);
+                LOG.debug("The engine was closed while it was in use: {}", e.toString());
             }
         } catch (ConfigurationException e) {
             throw Problems.renamed(e, key -> options.written(PoolSettings.key(key)));
         }
         return run.exitCode();
+    }
+
+    private void serve(PoolRun run, PeerListReloader peerReloader, Runnable onStarted) {
+        if (!run.start()) {
+            return;
+        }
+        onServing.run();
+        onStarted.run();
+        if (isNewLedger) {
+            EarlierDataCheck.onNewLedger(
+                            Objects.requireNonNull(settings.data()),
+                            Network.named(run.pool().snapshot().network()).orElse(null))
+                    .ifPresent(issue -> run.pool().addHealth(() -> issue));
+        }
+        peerReloader.start(run.federation(), settings.federation());
+        new StartReport(run.settings(), options::written).log(run);
+        run.shutdownTrigger().join();
+        logShutdown(run);
     }
 
     private static void logShutdown(PoolRun run) {

@@ -254,7 +254,16 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
             HostStatus.of(settings, () -> healthWithoutEngine(PoolState.FAILED)).ifPresent(this::exportFailure);
         }
         terminate(finalState);
-        started.completeExceptionally(reason);
+        if (finalState == PoolState.STOPPED && hasEngineStarted()) {
+            started.complete(null); // A listener has closed it as soon as it was running.
+        } else {
+            started.completeExceptionally(reason);
+        }
+    }
+
+    private boolean hasEngineStarted() {
+        PoolRun run = lifecycle.current();
+        return run != null && !run.pool().coins().isEmpty();
     }
 
     private void onStarted() {

@@ -47,6 +47,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -232,6 +233,20 @@ class OtedamaIT {
 
         assertThat(log).contains(pool.sv2PublicKey().orElseThrow());
         assertThat(error.join()).hasMessage("no-address");
+    }
+
+    /** The listener races with the rest of the start, which still needs the engine. */
+    @RepeatedTest(3)
+    void listenerMayCloseTheEngineAsSoonAsItIsRunning() {
+        try (Otedama pool = builder().dashboard(0).build()) {
+            pool.pool().on(PoolEvent.StateChanged.class, changed -> {
+                if (changed.state().equals("RUNNING")) {
+                    pool.pool().close();
+                }
+            });
+
+            assertThat(pool.start().awaitTermination()).isEqualTo(PoolState.STOPPED);
+        }
     }
 
     private static void logIn(int port, String user) {
