@@ -56,7 +56,9 @@ record Simulation(SimulatedNode node, PoolOptions options) {
         Path real = given == null && pays ? DataDirectory.DEFAULT_PATH : given;
         requireNothingReal(root, parts, real);
 
-        Path data = real == null ? null : DataDirectory.simulation(real);
+        // A relative path would make a new ledger look for an earlier one nearby, where another simulation's owes
+        // nothing.
+        Path data = real == null ? null : DataDirectory.simulation(real).toAbsolutePath();
         SimulatedNode node =
                 new SimulatedNode(miners, Objects.requireNonNullElse(root.exact("minerPassword"), "x"), data);
         return SafeClose.onFailure(node, () -> {

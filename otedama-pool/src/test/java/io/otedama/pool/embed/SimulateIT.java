@@ -9,11 +9,13 @@ import io.otedama.account.Logins;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.event.PoolEvent.PaymentConfirmed;
+import io.otedama.internal.Directories;
 import io.otedama.node.CoreNode;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.pool.testkit.LoggedLines;
 import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +90,25 @@ class SimulateIT {
                     .containsExactly("nodes", "backup");
         }
         assertThat(data).isEmptyDirectory();
+    }
+
+    /** A pool with a relative path looks for an earlier ledger under that path in each folder of the working directory. */
+    @Test
+    void aNewSimulationDoesNotWarnOfANeighbouringOne() throws Exception {
+        Path relative = Path.of("target").resolve(data.getFileName());
+        Path neighbour = Path.of("target").resolve(relative).toAbsolutePath();
+        try {
+            builder().data(neighbour).simulate().start().close();
+
+            String log = LoggedLines.of(
+                    "otedama-pool",
+                    () -> builder().data(relative).simulate().start().close());
+
+            assertThat(log).contains("Started a new, empty ledger").doesNotContain("a ledger of the same chain");
+        } finally {
+            Directories.delete(relative);
+            Directories.delete(neighbour);
+        }
     }
 
     @Test
