@@ -133,7 +133,13 @@ class CommandLineTest {
     @ParameterizedTest
     @Tag(Tags.PROCESS)
     @EnabledOnOs(OS.LINUX)
-    @CsvSource({"stat, status", "ledger verif, verify", "status --js, --json", "help payo, payout"})
+    @CsvSource({
+        "stat, status",
+        "ledger verif, verify",
+        "status --js, --json",
+        "help payo, payout",
+        "help ledger verif, verify"
+    })
     void bashCompletesCommandsAndOptions(String typed, String completed) throws Exception {
         Path script = Files.write(
                 directory.resolve("otedama.bash"), CommandRun.of("completion").out());
