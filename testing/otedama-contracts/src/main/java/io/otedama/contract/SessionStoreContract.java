@@ -107,6 +107,18 @@ public abstract class SessionStoreContract {
         assertThat(store.load(longest)).isEqualTo(state(1));
     }
 
+    /** A store that trims names, or compares them by a collation that ignores control characters, would merge the two. */
+    @Test
+    void aHardwareFloorIsAnEntryOfItsOwn() throws Exception {
+        String floor = "\u001falice.rig";
+        assertThat(store.save("alice.rig", state(1))).isTrue();
+        assertThat(store.save(floor, state(2))).isTrue();
+        reopen();
+        assertThat(store.load("alice.rig")).isEqualTo(state(1));
+        assertThat(store.load(floor)).isEqualTo(state(2));
+        assertThat(loadAll()).isEqualTo(Map.of("alice.rig", state(1), floor, state(2)));
+    }
+
     @Test
     void fullStoreRejectsOnlyNewNames() throws Exception {
         for (int i = 0; i < LIMIT; i++) {
