@@ -7,6 +7,8 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.CoinbaseHeight;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
+import io.otedama.chain.MerkleTree;
+import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.LittleEndian;
@@ -24,10 +26,13 @@ import io.otedama.stratum.v2.message.Protocol;
 import io.otedama.stratum.v2.message.SetupFlags;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.PrimitiveIterator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -117,16 +122,15 @@ enum Abuse {
         if (!peer.await("\"id\":1").path("result").asBoolean()) {
             return;
         }
-        int extranonceDigits = 2
-                * peer.send(request(2, "subscribe", "stranger"))
-                        .await("\"id\":2")
-                        .path("result")
-                        .path(2)
-                        .asInt();
-        if (extranonceDigits == 0) {
+        JsonNode subscription =
+                peer.send(request(2, "subscribe", "stranger")).await("\"id\":2").path("result");
+        String extranonce2 = "00".repeat(subscription.path(2).asInt());
+        if (extranonce2.isEmpty()) {
             return;
         }
         JsonNode job = peer.await("mining.notify").path("params");
+        PrimitiveIterator.OfInt nonces =
+                noncesOfNoBlock(job, subscription.path(1).asText() + extranonce2);
         StringBuilder shares = new StringBuilder();
         int count = users.size() * sharesEach;
         for (int i = 0; i < count; i++) {
@@ -135,11 +139,35 @@ enum Abuse {
                     "submit",
                     users.get(i % users.size()),
                     job.path(0).asText(),
-                    "0".repeat(extranonceDigits),
+                    extranonce2,
                     job.path(7).asText(),
-                    Hex.encode8(i)));
+                    Hex.encode8(nonces.nextInt())));
         }
         peer.send(shares.toString()).await("\"id\":4");
+    }
+
+    /** The pool submits no rival to its own block, so a stranger's block would excuse the loss of an honest miner's. */
+    private static PrimitiveIterator.OfInt noncesOfNoBlock(JsonNode job, String extranonce) {
+        Hash256 coinbase = Sha256d.of(
+                Hex.decode(job.path(2).asText() + extranonce + job.path(3).asText()));
+        List<Hash256> branch = new ArrayList<>();
+        job.path(4).forEach(hash -> branch.add(Hash256.ofInternal(Hex.decode(hash.asText()))));
+        String previous = job.path(1).asText();
+        int bits = Integer.parseUnsignedInt(job.path(6).asText(), 16);
+
+        ByteBuffer header = LittleEndian.bytes(80)
+                .putInt(Integer.parseUnsignedInt(job.path(5).asText(), 16));
+        for (int at = 0; at < previous.length(); at += 8) {
+            header.putInt(Integer.parseUnsignedInt(previous, at, at + 8, 16));
+        }
+        header.put(Hex.reversed(Hex.decode(MerkleTree.fold(coinbase, branch).toString())))
+                .putInt(Integer.parseUnsignedInt(job.path(7).asText(), 16))
+                .putInt(bits);
+        Target network = Target.ofCompact(bits);
+        return IntStream.iterate(0, nonce -> nonce + 1)
+                .filter(nonce ->
+                        !network.isMetBy(Sha256d.of(header.putInt(76, nonce).array())))
+                .iterator();
     }
 
     private static void channels(Stranger stranger) throws IOException {

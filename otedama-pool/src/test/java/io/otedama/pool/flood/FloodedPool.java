@@ -22,7 +22,7 @@ import java.util.List;
 final class FloodedPool implements AutoCloseable {
     static final long HEAP_BYTES = 128L << 20;
 
-    /** A block takes a quarter of a million hashes, so that a miner can find one and a flood of shares rarely does. */
+    /** A block takes a quarter of a million hashes, so that a miner can find one. */
     private static final int BITS = 0x1e3fffff;
 
     final InetSocketAddress stratum = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePort.find());

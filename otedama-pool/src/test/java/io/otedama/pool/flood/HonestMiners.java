@@ -90,18 +90,10 @@ final class HonestMiners implements AutoCloseable {
         miners.forEach(miner -> submit(miner, solve(miner, false)));
     }
 
-    /**
-     * Returns once the node has a block of these miners. They try again if a stranger's share has extended the same tip first,
-     * because the pool submits no rival to its own block.
-     */
+    /** Returns once the node has a block of these miners. */
     void mineBlock() {
-        Hash256 found;
-        do {
-            awaitWorkOn(pool.chain().tip().hash());
-            WorkUnit unit = submitBlock();
-            found = BlockHeader.parse(unit.header(), 0).hash();
-            await().until(() -> !pool.chain().tip().hash().equals(unit.job().previousBlock()));
-        } while (pool.chain().block(found).isEmpty());
+        Hash256 found = BlockHeader.parse(submitBlock().header(), 0).hash();
+        await().until(() -> pool.chain().block(found).isPresent());
     }
 
     private synchronized WorkUnit submitBlock() {
@@ -142,14 +134,12 @@ final class HonestMiners implements AutoCloseable {
                 && !unit.job().previousBlock().equals(pool.chain().tip().hash());
     }
 
-    /** Waits until every miner works on this block, or on one that a stranger's share has added to it. */
+    /** Waits until every miner works on this block. */
     void awaitWorkOn(Hash256 block) {
         await().pollInterval(Duration.ofMillis(5))
                 .until(() -> miners.stream()
                         .map(miner -> miner.job.get())
-                        .allMatch(job -> job != null
-                                && pool.chain().confirmations(job.previousBlock())
-                                        <= pool.chain().confirmations(block)));
+                        .allMatch(job -> job != null && job.previousBlock().equals(block)));
     }
 
     void awaitResponses() {
