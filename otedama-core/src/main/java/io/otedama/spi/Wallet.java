@@ -385,6 +385,15 @@ public interface Wallet {
         return Set.of();
     }
 
+    /** Returns those of these UTXOs that {@link #prepare} could spend now. It may include others if it cannot tell. */
+    @Internal
+    default List<TxOutPoint> usable(Set<TxOutPoint> utxos) {
+        Set<TxOutPoint> locked = lockedByOthers();
+        return utxos.stream()
+                .filter(utxo -> !locked.contains(utxo) && owns(List.of(utxo)))
+                .toList();
+    }
+
     /**
      * Makes {@link #prepare} and {@link #raise} pass the UTXOs that they are about to lock to a listener, which replaces
      * any earlier one. The pool journals them, so that another cluster node can unlock them if this one is killed. If the

@@ -221,6 +221,63 @@ class PaymentsAfterCancellationTest {
         rig.settle(2);
     }
 
+    private void changeWallet() {
+        rig.wallet.ofFormerWallet.addAll(PaymentTransactions.inputs(abandoned));
+        rig.wallet.forgotten.add(abandoned.txid());
+        rig.wallet.abandoned.clear();
+        rig.wallet.fund(10 * OWED);
+        rig.reboot();
+    }
+
+    @Test
+    void aSpendFromAFormerWalletHoldsPayoutsUntilTheOperatorDeclaresItFinal() {
+        cancel();
+        changeWallet();
+        rig.wallet.forgotten.add(rig.wallet.spendElsewhere(PaymentTransactions.inputs(abandoned)));
+
+        String reason = rig.dueRound().reason();
+
+        assertThat(List.of(rig.received(1), rig.received(2))).containsOnly(0L);
+        assertThat(reason).contains("is final", "payout ignore " + abandoned.txid());
+        var waiting = raised(HealthCode.CANCELLED_PAYMENT_MAY_CONFIRM, rig.run::health);
+
+        rig.wallet.mine(3);
+        rig.runCommand(run -> run.ignoreSends(List.of(abandoned.txid()), "input-spent"));
+        rig.reboot();
+        rig.dueRound();
+
+        waiting.assertEnded();
+        assertThat(List.of(rig.received(1), rig.received(2))).containsOnly(OWED);
+    }
+
+    @Test
+    void aChangeOfWalletHoldsNothingOnceAFinalPaymentHasSpentTheInput() throws Exception {
+        cancel();
+        rig.credit(3, OWED);
+        rig.dueRound();
+        rig.wallet.mine(3);
+        rig.round();
+        changeWallet();
+        rig.credit(4, OWED);
+
+        rig.dueRound();
+
+        assertThat(rig.received(4)).isEqualTo(OWED);
+    }
+
+    @Test
+    void aChangeOfWalletHoldsNothingIfTheInputWasSpentBeforeTheCancellation() {
+        rig.wallet.spendElsewhere(PaymentTransactions.inputs(abandoned));
+        rig.wallet.mine(3);
+        rig.round();
+        cancel();
+        changeWallet();
+
+        rig.dueRound();
+
+        assertThat(List.of(rig.received(1), rig.received(2))).containsOnly(OWED);
+    }
+
     private void returnFromFormerWallet() {
         cancel();
         mineAbandoned();

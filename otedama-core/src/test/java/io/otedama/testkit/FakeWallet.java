@@ -184,6 +184,9 @@ public final class FakeWallet implements Wallet {
     /** Whether it neither knows nor owns the inputs of any payment. */
     public boolean isAnotherWallet;
 
+    /** Outputs of a former wallet. It cannot spend them, and cannot tell what has. */
+    public final Set<TxOutPoint> ofFormerWallet = new HashSet<>();
+
     public volatile String foreignAddress = "";
     public volatile Map<String, Long> unspendable = Map.of();
     public volatile boolean listsRewards;
@@ -420,7 +423,7 @@ public final class FakeWallet implements Wallet {
 
     private List<TxOutPoint> availableUtxos() {
         return utxos.keySet().stream()
-                .filter(c -> !locked.contains(c) && !spentBy.containsKey(c))
+                .filter(c -> !locked.contains(c) && !spentBy.containsKey(c) && !ofFormerWallet.contains(c))
                 .filter(c -> dropped.stream()
                         .noneMatch(txid -> isKept(txid)
                                 && transactionsById.get(txid).inputs().contains(c)))
@@ -841,7 +844,7 @@ public final class FakeWallet implements Wallet {
         return inputs.stream()
                 .filter(spentBy::containsKey)
                 .findFirst()
-                .map(i -> TransactionState.conflicted(spentBy.get(i)))
+                .map(i -> TransactionState.conflicted(ofFormerWallet.contains(i) ? null : spentBy.get(i)))
                 .or(() -> inputs.stream()
                         .filter(removedAt::containsKey)
                         .findFirst()
@@ -851,6 +854,6 @@ public final class FakeWallet implements Wallet {
 
     @Override
     public boolean owns(List<TxOutPoint> outPoints) {
-        return !isAnotherWallet;
+        return !isAnotherWallet && Collections.disjoint(outPoints, ofFormerWallet);
     }
 }

@@ -204,6 +204,11 @@ public final class LedgerHistory {
         return journal().sentBy(txid);
     }
 
+    /** See {@link PaymentJournal#showsLostInput}. Scans the journal. */
+    public boolean showsLostInput(Hash256 txid, List<TxOutPoint> inputs) {
+        return journal().showsLostInput(txid, inputs);
+    }
+
     /** Returns the ids of ignored transactions and blocks. Scans the journal. */
     public Set<Hash256> ignoredIds() {
         return journal().ignoredIds();

@@ -239,6 +239,35 @@ public final class PaymentJournal {
         return 0;
     }
 
+    /** Returns whether a cancelled transaction had lost an input by its cancellation, or has since lost one to a final payment. */
+    boolean showsLostInput(Hash256 txid, List<TxOutPoint> inputs) {
+        long paymentId = 0;
+        boolean wasConflicted = false;
+        Set<Hash256> rivals = new HashSet<>();
+        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
+            while (cursor.next()) {
+                RecordView record = cursor.record();
+                if (record.type() == RecordType.PAYMENT_INTENT) {
+                    intent.wrap(record);
+                    if (intent.txid().equals(txid)) {
+                        paymentId = intent.paymentId();
+                    } else if (intentInputs().stream().anyMatch(inputs::contains)) {
+                        rivals.add(intent.txid());
+                    }
+                } else if (record.type() == RecordType.PAYMENT_STATUS) {
+                    status.wrap(record);
+                    if (status.status() == Status.CONFIRMED && rivals.contains(status.txid())) {
+                        return true;
+                    }
+                    if (status.paymentId() == paymentId && status.status() != Status.CANCELLED) {
+                        wasConflicted = status.status() == Status.CONFLICTED;
+                    }
+                }
+            }
+        }
+        return wasConflicted;
+    }
+
     private List<TxOutPoint> intentInputs() {
         return IntStream.range(0, intent.inputs())
                 .mapToObj(intent::input)

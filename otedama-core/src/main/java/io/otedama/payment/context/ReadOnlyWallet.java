@@ -52,6 +52,7 @@ final class ReadOnlyWallet implements InvocationHandler {
             "unlistedTransfers",
             "unspendable",
             "unverifiedReceipts",
+            "usable",
             "whyCannotSign",
             "whyStuck");
 

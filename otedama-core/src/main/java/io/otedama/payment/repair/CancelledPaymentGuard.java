@@ -1,6 +1,5 @@
 package io.otedama.payment.repair;
 
-import static io.otedama.operation.Operation.PAYOUT_HOLD;
 import static io.otedama.operation.Operation.PAYOUT_IGNORE;
 import static io.otedama.operation.Operation.PAYOUT_PAID;
 
@@ -67,6 +66,9 @@ public final class CancelledPaymentGuard {
     /** The base units sent by each returned transaction whose booking the whole journal has been searched for in vain. */
     private final Map<Hash256, Long> unbooked = RecentMap.byAge(MAX_TRANSACTIONS);
 
+    /** Whether the journal explains the missing input, for the transactions of a former wallet that it has been searched for. */
+    private final Map<Hash256, Boolean> lossExplained = RecentMap.byAge(MAX_TRANSACTIONS);
+
     private boolean isJournalRead;
 
     CancelledPaymentGuard(PaymentContext context) {
@@ -106,12 +108,13 @@ public final class CancelledPaymentGuard {
                 requireBooked(txid);
             } else {
                 requireNoRival(txid, state.conflict() != null || !Collections.disjoint(inputs, spentByOpen));
+                requireFinalSpend(txid, state, inputs);
                 toSpend.addAll(spendableInputs(txid, inputs));
             }
         });
         // Checking only the prepared payment would sign one in each round of a long wait.
         if (states.values().stream().anyMatch(CancelledPaymentGuard::isValidButUnsent)) {
-            requireConflicts(states, usable(toSpend));
+            requireConflicts(states, context.wallet().usable(toSpend));
         }
         return toSpend;
     }
@@ -133,6 +136,30 @@ public final class CancelledPaymentGuard {
         }
     }
 
+    /** Only the operator can tell what has spent a former wallet's input, and whether that is final. */
+    private void requireFinalSpend(Hash256 txid, TransactionState state, List<TxOutPoint> inputs) {
+        if (isSpentInFormerWallet(txid, state)
+                && !isRiskAccepted(txid)
+                && !lossExplained.computeIfAbsent(
+                        txid, id -> context.ledger().history().showsLostInput(id, inputs))) {
+            throw new PaymentsWaitException(
+                    Obstacle.CANCELLED_MAY_CONFIRM,
+                    "the cancelled transaction " + txid + " of a former wallet lacks an input, but could still replace"
+                            + " the transaction that has spent it, and pay its miners twice. Once that wallet shows that"
+                            + " another transaction has spent it and is final, run "
+                            + PAYOUT_IGNORE
+                                    .command(txid)
+                                    .with("--reason", "input-spent")
+                                    .coin(context.ledger().network()));
+        }
+    }
+
+    private boolean isSpentInFormerWallet(Hash256 txid, TransactionState state) {
+        return state.equals(TransactionState.lost(0))
+                && context.wallet().find(txid).isEmpty()
+                && !context.wallet().owns(pending.getOrDefault(txid, List.of()));
+    }
+
     private boolean isUnbookedInFormerWallet(Hash256 txid) {
         if (context.wallet().find(txid).isPresent() || isRiskAccepted(txid)) {
             return false;
@@ -152,13 +179,6 @@ public final class CancelledPaymentGuard {
         return true;
     }
 
-    private List<TxOutPoint> usable(Set<TxOutPoint> utxos) {
-        Set<TxOutPoint> locked = context.wallet().lockedByOthers();
-        return utxos.stream()
-                .filter(utxo -> !locked.contains(utxo) && context.wallet().owns(List.of(utxo)))
-                .toList();
-    }
-
     /**
      * Verifies the inputs of a prepared payment, because a wallet skips the {@link #inputsToSpend} that it cannot spend.
      *
@@ -168,7 +188,7 @@ public final class CancelledPaymentGuard {
         requireConflicts(states(open), spent);
     }
 
-    /** A transaction that lacks an input is exempt, because there may be nothing left that a payment could spend. */
+    /** A transaction that lacks an input is exempt here, because there may be nothing left that a payment could spend. */
     private void requireConflicts(Map<Hash256, TransactionState> states, Collection<TxOutPoint> spent) {
         states.forEach((txid, state) -> {
             List<TxOutPoint> inputs = pending.getOrDefault(txid, List.of());
@@ -181,9 +201,8 @@ public final class CancelledPaymentGuard {
                         "the cancelled transaction " + txid + " could still confirm and pay its miners twice, because"
                                 + " the wallet does not spend its input " + inputs.get(0)
                                 + ". If that is locked, release it with lockunspent true, or with thaw on Monero."
-                                + " If a former wallet has it, run "
-                                + PAYOUT_HOLD.command().coin(context.ledger().network())
-                                + ", spend it from that wallet, and release the hold only once that is final. If you cannot"
+                                + " A Monero wallet releases the inputs of a dropped transaction by itself, after about ten minutes."
+                                + " If a former wallet has it, spend it from that wallet. If you cannot"
                                 + " spend it, accept the risk with "
                                 + PAYOUT_IGNORE
                                         .command(txid)
@@ -193,7 +212,7 @@ public final class CancelledPaymentGuard {
         });
     }
 
-    /** Returns those of the transactions that are cancelled but still valid, or have returned from a former wallet. */
+    /** Returns those of the transactions that are cancelled but may still confirm, or have returned from a former wallet. */
     List<Hash256> withRisk(List<Hash256> txids) {
         loadJournal();
         loadAbandoned();
@@ -202,7 +221,9 @@ public final class CancelledPaymentGuard {
                 .filter(txid -> {
                     TransactionState state = states.get(txid);
                     return state != null
-                            && (isValidButUnsent(state) || (isLive(state) && isUnbookedInFormerWallet(txid)));
+                            && (isValidButUnsent(state)
+                                    || isSpentInFormerWallet(txid, state)
+                                    || (isLive(state) && isUnbookedInFormerWallet(txid)));
                 })
                 .toList();
     }

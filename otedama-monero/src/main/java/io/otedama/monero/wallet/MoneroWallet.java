@@ -193,6 +193,16 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
         return execute(() -> Set.copyOf(outPoints(locks.lockedByOthers())));
     }
 
+    @Internal
+    @Override
+    public List<TxOutPoint> usable(Set<TxOutPoint> utxos) {
+        return execute(() -> {
+            wallet.refresh();
+            return outPoints(
+                    spendable(keyImages(utxos)).stream().map(Output::keyImage).toList());
+        });
+    }
+
     @Override
     public PreparedTransaction prepare(TransactionPlan plan) {
         return prepare(plan, Set.of());

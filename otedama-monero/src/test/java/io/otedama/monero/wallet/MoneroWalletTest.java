@@ -21,6 +21,7 @@ import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletSend;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,11 +31,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the wallet adapter against scripted responses. One HTTP server acts as both the wallet and the daemon. */
@@ -186,6 +189,18 @@ class MoneroWalletTest {
         stubError("transfer", -18, "Transaction would be too large.  try /transfer_split.");
 
         assertThatThrownBy(() -> wallet.prepare(plan(100))).isInstanceOf(PaymentTooLargeException.class);
+    }
+
+    /** The pool would otherwise sign a payment in each round that it cannot send. */
+    @ParameterizedTest
+    @CsvSource({"true, false, 1", "true, true, 0", "false, false, 0"})
+    void onlyAnUnlockedOutputThatIsNotFrozenIsUsable(boolean isUnlocked, boolean isFrozen, int usable) {
+        stubResult(
+                "incoming_transfers",
+                "'transfers':[{'key_image':'%s','amount':1,'unlocked':%s,'frozen':%s}]"
+                        .formatted(TXID, isUnlocked, isFrozen));
+
+        assertThat(wallet.usable(Set.of(new TxOutPoint(TXID, 0)))).hasSize(usable);
     }
 
     @Test
