@@ -69,12 +69,13 @@ class CoveredCreditsTest {
     void correctionWaitsForUnbookedPayments(boolean isRestored) {
         rig.credit(ALICE, COIN);
         rig.backUp();
-        spendEverything();
+        Hash256 txid = spendEverything();
         if (isRestored) {
             rig.restore();
         }
 
-        assertThatThrownBy(this::refund).hasMessageContaining("payout status");
+        assertThatThrownBy(this::refund)
+                .hasMessageContainingAll(txid.toString(), isRestored ? "ledger reconcile" : "payout book");
     }
 
     @ParameterizedTest

@@ -1,7 +1,5 @@
 package io.otedama.funds;
 
-import static io.otedama.operation.Operation.PAYOUT_STATUS;
-
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RecoveredRewards.Reward;
 import io.otedama.accounting.SafetyHold;
@@ -126,10 +124,10 @@ public final class FundsAudit implements SurplusSource {
     private Surplus surplus(WalletAccess access) {
         access.requireSynced();
         Surplus surplus = Surplus.read(coin, access.wallet(), access.funds());
-        if (surplus.unexplained() < 0 && access.hasUnbookedTransactions()) {
-            String message = "the wallet has made payments that the ledger lacks. Resolve what "
-                    + PAYOUT_STATUS.command().coin(coin.chain()) + " reports";
-            throw access.hasUnknownPayees() ? new UnknownPayeesException(message) : new PoolException(message);
+        if (surplus.unexplained() < 0) {
+            access.explainUnbookedTransactions().ifPresent(message -> {
+                throw access.hasUnknownPayees() ? new UnknownPayeesException(message) : new PoolException(message);
+            });
         }
         return surplus;
     }

@@ -3,7 +3,7 @@ package io.otedama.operator;
 import static io.otedama.operation.Operation.LEDGER_CORRECT;
 import static io.otedama.operation.Operation.LEDGER_EARNINGS;
 import static io.otedama.operation.Operation.LEDGER_RECONCILE;
-import static io.otedama.operation.Operation.PAYOUT_STATUS;
+import static io.otedama.operation.Operation.STATUS;
 
 import io.otedama.Assignment;
 import io.otedama.ReceiptStatement;
@@ -63,7 +63,7 @@ public record AssignmentAction(Assignment assignment) implements OperatorAction<
         } else if (accounting.restore().isUnreconciled()) {
             throw new PoolException("this ledger was restored from a backup, and the wallet may have paid out receipt "
                     + paid.txid() + " since. Resolve what "
-                    + PAYOUT_STATUS.command().primaryCoin() + " reports first, usually with "
+                    + STATUS.command() + " reports first, usually with "
                     + LEDGER_RECONCILE.command().primaryCoin());
         }
         long available = accounting.earnings().unassigned();

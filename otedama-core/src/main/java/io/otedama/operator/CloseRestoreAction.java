@@ -1,7 +1,7 @@
 package io.otedama.operator;
 
 import static io.otedama.operation.Operation.LEDGER_RECONCILE;
-import static io.otedama.operation.Operation.PAYOUT_STATUS;
+import static io.otedama.operation.Operation.STATUS;
 
 import io.otedama.OpenRestore;
 import io.otedama.accounting.Accounting;
@@ -77,7 +77,7 @@ public record CloseRestoreAction() implements OperatorAction<CloseRestoreAction.
         PayoutRun payouts = ledger.payouts();
         if (payouts != null && hasUnbookedTransactions(payouts)) {
             throw new PoolException("the wallet has sent transactions that the ledger lacks. First resolve what "
-                    + PAYOUT_STATUS.command().coin(ledger.chain()) + " reports");
+                    + STATUS.command() + " reports");
         }
     }
 

@@ -3,8 +3,8 @@ package io.otedama.operator;
 import static io.otedama.operation.Operation.LEDGER_CORRECT;
 import static io.otedama.operation.Operation.LEDGER_RECONCILE;
 import static io.otedama.operation.Operation.LEDGER_REWARDS;
-import static io.otedama.operation.Operation.PAYOUT_STATUS;
 import static io.otedama.operation.Operation.REGIONS_ACCEPT_LOSS;
+import static io.otedama.operation.Operation.STATUS;
 
 import io.otedama.RewardSharing;
 import io.otedama.RewardSharing.Method;
@@ -132,7 +132,7 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
                             || accounting.recoveredRewards().unassigned() == 0)) {
                 throw new PoolException("this ledger was restored from a backup, and the wallet may"
                         + " have paid out these rewards since. Resolve what "
-                        + PAYOUT_STATUS.command().coin(ledger.chain()) + " reports first, usually with "
+                        + STATUS.command() + " reports first, usually with "
                         + LEDGER_RECONCILE.command().coin(ledger.chain()));
             }
             accounting.reconciliations().whyBalancesWait().ifPresent(hold -> {

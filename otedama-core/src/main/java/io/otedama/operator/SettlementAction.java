@@ -1,7 +1,7 @@
 package io.otedama.operator;
 
 import static io.otedama.operation.Operation.LEDGER_RECONCILE;
-import static io.otedama.operation.Operation.PAYOUT_STATUS;
+import static io.otedama.operation.Operation.STATUS;
 
 import io.otedama.account.RegisteredAccount;
 import io.otedama.account.Settlement;
@@ -131,7 +131,7 @@ public record SettlementAction(String account, long total) implements OperatorAc
         if (ledger.gate().ask(Accounting::restore).isUnreconciled()) {
             throw new PoolException("the data directory was restored from a backup, and the"
                     + " wallet may already have paid this balance. Resolve what "
-                    + PAYOUT_STATUS.command().coin(ledger.chain()) + " reports, usually with "
+                    + STATUS.command() + " reports, usually with "
                     + LEDGER_RECONCILE.command().coin(ledger.chain()) + ", then settle it");
         }
     }

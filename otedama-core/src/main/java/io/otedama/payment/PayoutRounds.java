@@ -142,7 +142,7 @@ final class PayoutRounds {
             divider.ifPresent(RewardDivider::divideAll);
             refusals.checkAllowances();
             broadcastCheck.reservedUtxos().unlockLeftovers();
-            Optional<Occurrence> conflict = settlement.settle();
+            Optional<Occurrence> conflict = settlement.settle().map(this::withUnbookedSend);
             paymentProblems = settlement.problems().stream().reduce(Occurrence::and);
             stuck = paymentProblems;
             Optional<Occurrence> hold = operatorHold
@@ -293,6 +293,16 @@ final class PayoutRounds {
                         ? problem.obstacle().withDetail(hold.and(problem).detail())
                         : hold.and(problem))
                 .orElse(hold);
+    }
+
+    /** No run compares the wallet while a payment is in conflict, and the funds check leaves such a transaction to the hold. */
+    private Occurrence withUnbookedSend(Occurrence conflict) {
+        return broadcastCheck.comparison().sends().overdue().stream()
+                .filter(txid -> !conflict.detail().contains(txid.toString()))
+                .findFirst()
+                .map(txid -> conflict.and(Obstacle.UNKNOWN_SENDS.withDetail("the wallet has also sent transaction "
+                        + txid + ", which the journal lacks. If neither you nor this pool sent it, secure the wallet")))
+                .orElse(conflict);
     }
 
     /** Compares wallet and journal as a run would, but leaves the operator time to book a manual payment. */

@@ -343,7 +343,7 @@ public final class PayoutRun implements PoolComponent {
     /** Runs a task that needs the wallet on the payment thread. It does not start a round. */
     @Internal
     public <T> CompletableFuture<T> inspect(Function<WalletAccess, T> task) {
-        return request(() -> task.apply(new WalletAccess(context, sends)));
+        return request(() -> task.apply(new WalletAccess(context, sends, policy.feePayer())));
     }
 
     /** Queries the wallet's {@linkplain Wallet#receipts receipts} on the payment thread. */

@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.recovery.frozen.payment.Sighting;
+import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
@@ -21,10 +22,12 @@ import java.util.Optional;
 public final class WalletAccess {
     private final PaymentContext context;
     private final SendsNotInJournal sends;
+    private final FeePayer feePayer;
 
-    WalletAccess(PaymentContext context, SendsNotInJournal sends) {
+    WalletAccess(PaymentContext context, SendsNotInJournal sends, FeePayer feePayer) {
         this.context = context;
         this.sends = sends;
+        this.feePayer = feePayer;
     }
 
     public Wallet wallet() {
@@ -51,6 +54,11 @@ public final class WalletAccess {
     /** Returns whether the wallet has sent transactions that wait to be booked or ignored. Reads the wallet's history. */
     public boolean hasUnbookedTransactions() {
         return !sends.review().isEmpty();
+    }
+
+    /** Names the oldest of the {@linkplain #hasUnbookedTransactions unbooked transactions}, with its remedy; empty if there is none. */
+    public Optional<String> explainUnbookedTransactions() {
+        return sends.whyHeld(feePayer);
     }
 
     /** After a restore from the continuous backup, makes the ledger an old copy if it lacks one of the pool's payments. */

@@ -10,12 +10,17 @@ import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.WalletBehindException;
+import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.PaymentStatusRecord;
+import io.otedama.spi.RecordType;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -168,6 +173,53 @@ class PayoutHealthTest {
         rig.wallet.spendElsewhere(rig.query(accounting ->
                 List.copyOf(PaymentTransactions.inputs(accounting.payments().open()))));
         assertDegraded("spent elsewhere", "payout cancel");
+    }
+
+    @Test
+    void aConflictDoesNotHideAnotherUnbookedTransaction() {
+        rig.dueRound();
+        rig.wallet.restart();
+        rig.wallet.spendElsewhere(PaymentTransactions.inputs(rig.pendingTransaction()));
+        Hash256 txid = rig.sendExternally(1, 7_000);
+        rig.run.start();
+        // The funds check reads the wallet like this.
+        assertThat(rig.run.inspect(WalletAccess::hasUnbookedTransactions).join())
+                .isTrue();
+        assertThat(rig.run.refresh().join().reason()).doesNotContain(txid.toString());
+
+        rig.clock.advance(SendsNotInJournal.BOOKING_TIME);
+        rig.run.refresh().join();
+
+        assertThat(rig.run.health().code()).isEqualTo("PAYMENT_INPUT_SPENT");
+        assertThat(rig.run.health().detail()).contains("an input of payment 1", txid.toString());
+        rig.run.close();
+    }
+
+    @Test
+    void cancellationNamesTheVersionThatHasReplacedTheOthers() {
+        rig.dueRound();
+        Transaction first = rig.pendingTransaction();
+        rig.runCommand(run -> run.raise(1));
+        Transaction bumped = rig.query(ledger -> ledger.payments().open().get(0).newest());
+
+        assertThatThrownBy(() -> rig.runCommand(run -> run.cancel(1)))
+                .hasMessageContaining(bumped.txid() + " may still confirm");
+
+        rig.abandon(first);
+        rig.abandon(bumped);
+        rig.runCommand(run -> run.cancel(1));
+        List<Hash256> cancelled = new ArrayList<>();
+        try (JournalCursor cursor = rig.journal.readFrom(1)) {
+            while (cursor.next()) {
+                if (cursor.record().type() == RecordType.PAYMENT_STATUS) {
+                    PaymentStatusRecord status = PaymentStatusRecord.of(cursor.record());
+                    if (status.status() == PaymentStatusRecord.Status.CANCELLED) {
+                        cancelled.add(status.txid());
+                    }
+                }
+            }
+        }
+        assertThat(cancelled).containsExactly(bumped.txid());
     }
 
     @Test

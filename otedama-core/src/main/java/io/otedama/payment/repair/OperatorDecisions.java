@@ -3,7 +3,7 @@ package io.otedama.payment.repair;
 import static io.otedama.operation.Operation.LEDGER_RECONCILE;
 import static io.otedama.operation.Operation.PAYOUT_BOOK;
 import static io.otedama.operation.Operation.PAYOUT_IGNORE;
-import static io.otedama.operation.Operation.PAYOUT_STATUS;
+import static io.otedama.operation.Operation.STATUS;
 
 import io.otedama.accounting.RestoreState.Procedure;
 import io.otedama.chain.Hash256;
@@ -261,7 +261,7 @@ public final class OperatorDecisions {
         unrecorded.forEach(send -> missing.remove(send.txid()));
         if (!missing.isEmpty()) {
             throw new PoolException(missing.get(0) + " is not waiting to be booked or ignored; check the id against "
-                    + PAYOUT_STATUS.command().coin(ledger.network()));
+                    + STATUS.command());
         }
         return unrecorded.stream()
                 .filter(send -> isSelected(txids, send.txid()))

@@ -58,13 +58,14 @@ final class PaymentCanceller {
         if (isAbandoned) {
             requireAllAbandoned(payment, "payment " + paymentId + " cannot be cancelled");
         }
-        for (int i = 0; i < states.size(); i++) {
+        for (int i = states.size() - 1; i >= 0; i--) {
             Transaction transaction = payment.transactions().get(i);
             Hash256 conflictingTxid = states.get(i).conflict();
-            if ((conflictingTxid != null && PaymentTransactions.hasVersion(payment, conflictingTxid))
+            boolean isReplaced = conflictingTxid != null && PaymentTransactions.hasVersion(payment, conflictingTxid);
+            if (isReplaced
                     || !context.canNeverConfirm(states.get(i), PaymentTransactions.inputs(transaction), isAbandoned)) {
                 throw new PoolException("payment " + paymentId + " cannot be cancelled: its transaction "
-                        + transaction.txid()
+                        + (isReplaced ? conflictingTxid : transaction.txid())
                         + " may still confirm. Abandon it in the wallet once it has left the mempool, or wait until a"
                         + " conflicting transaction has " + context.confirmations() + " confirmations");
             }
@@ -109,8 +110,7 @@ final class PaymentCanceller {
         // If a version reappears, it must be detected as unrecorded.
         payment.transactions().forEach(version -> sends.forget(version.txid()));
         cancelledPayments.add(payment);
-        ledger.recordStatus(
-                payment, Status.CANCELLED, 0, payment.transactions().get(0).txid());
+        ledger.recordStatus(payment, Status.CANCELLED, 0, payment.newest().txid());
     }
 
     /**

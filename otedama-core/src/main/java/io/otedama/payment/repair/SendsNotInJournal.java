@@ -227,6 +227,11 @@ public final class SendsNotInJournal {
         return anyUnrecorded().isPresent() && context.clock().nanoTime() - heldSinceNs >= BOOKING_TIME.toNanos();
     }
 
+    /** Returns the unrecorded transactions from the last {@link #review} if their {@linkplain #isDecisionOverdue decision is overdue}. */
+    public List<Hash256> overdue() {
+        return isDecisionOverdue() ? unrecorded().map(WalletSend::txid).sorted().toList() : List.of();
+    }
+
     /** Returns every transaction that the wallet listed in the last {@link #review}. */
     Set<Hash256> listed() {
         return history.listed();
@@ -291,6 +296,14 @@ public final class SendsNotInJournal {
     /** Returns the transactions of a sheet: those {@link #ofRestore}, and the unlisted transfers that they spend. */
     public List<WalletSend> findForSheet() {
         return notes.withUnnotedAncestors(ofRestore(review()));
+    }
+
+    /** Like {@link #review}, but returns why those transactions hold payouts, with the remedy; empty if there are none. */
+    public Optional<String> whyHeld(FeePayer feePayer) {
+        List<WalletSend> unrecorded = review();
+        return unrecorded.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(explain(unrecorded, feePayer).getMessage());
     }
 
     /** Returns the reason why these transactions from the last {@link #review} hold payouts, with its remedy. */
