@@ -1,7 +1,6 @@
 package io.otedama.pool.data;
 
 import io.otedama.error.ConfigurationException;
-import io.otedama.operator.WalletUnreadException;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.input.Problems;
 import java.util.Set;
@@ -38,16 +37,9 @@ abstract class BookingCommand<R> extends ActionCommand<R> {
         }
     }
 
-    /** A running pool can read its wallet even if this command lacks the settings or the secrets for that. */
-    int dryRun() {
-        try {
-            return preview();
-        } catch (WalletUnreadException e) {
-            if (isInUse() && askPool(true)) {
-                return ExitCode.OK;
-            }
-            throw e;
-        }
+    /** A running pool would carry out the command, and it knows more of its wallet and nodes than this process can. */
+    private int dryRun() {
+        return isInUse() && askPool(true) ? ExitCode.OK : preview();
     }
 
     protected final String reason() {

@@ -8,7 +8,6 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Calls;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.ReversalAction;
-import io.otedama.pool.console.ExitCode;
 import io.otedama.spi.ChainView;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -51,12 +50,6 @@ public final class LedgerReverseCommand extends BookingCommand<Reversal.Report> 
         output().note(
                         "no node is asked whether the block is still lost: name the pool's settings, with its nodes, in --config");
         return null;
-    }
-
-    /** A running pool can ask its nodes even if this command lacks the settings or the secrets for that. */
-    @Override
-    int dryRun() {
-        return isInUse() && askPool(true) ? ExitCode.OK : preview();
     }
 
     private Reversal reversal() {

@@ -168,6 +168,19 @@ class RunningPoolCommandsIT {
                 .containsExactly("Book a manual payment FAILED", "Pause payouts DONE", "Book a manual payment DONE");
     }
 
+    @Test
+    void dryRunFailsWhereTheRunningPoolRejectsTheCorrection() throws Exception {
+        node.chain().mineBlocks(1);
+        String correction = "ledger correct --from pool:fee --amount 5 --reason refund --to " + ALICE;
+        try (CommandThread pool = startPoolWithWallet()) {
+            for (String command : List.of(correction, correction + " --dry-run")) {
+                assertThat(commands.run(command.split(" ")).err())
+                        .as("%s: %s", command, pool.err())
+                        .contains("cannot book");
+            }
+        }
+    }
+
     /** Replaces the data directory with a backup that lacks the wallet's payment to Alice. */
     private void loseAPayment() throws Exception {
         node.chain().mineBlocks(102);
