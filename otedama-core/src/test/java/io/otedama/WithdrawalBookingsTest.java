@@ -188,6 +188,21 @@ class WithdrawalBookingsTest extends WalletFixture {
     }
 
     @Test
+    void theBookingOfAGapExplainsNoLaterOutflow() {
+        open();
+        wallet = new FakeWallet();
+        wallet.fund(9 * COIN);
+        start();
+        assertThat(issuesIn(6)).containsExactly(OUTFLOW);
+        runPrintedBooking(fundsDetail());
+        assertQuiet();
+        rig.clock.advance(Duration.ofHours(3));
+        wallet.fund(100 * COIN);
+
+        assertReported(send(COIN - FEE));
+    }
+
+    @Test
     void thePrintedReferenceIsUnused() {
         openWithSurplus();
         Hash256 txid = send(COIN);

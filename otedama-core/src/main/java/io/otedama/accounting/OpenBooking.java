@@ -36,6 +36,11 @@ public record OpenBooking(long sequence, long epochMillis, long amount, Hash256 
         return new OpenBooking(withdrawal.sequence(), withdrawal.epochMillis(), withdrawal.amount(), txid, false);
     }
 
+    /** Returns whether it books a gap, and so coins that had already left. */
+    public boolean isOfGap() {
+        return txid.equals(GAP_TXID);
+    }
+
     public OpenBooking less(long matched) {
         return new OpenBooking(sequence, epochMillis, amount - matched, txid, isColdStorage);
     }

@@ -129,6 +129,9 @@ public final class BookingMatcher {
 
     private static boolean isInTime(OpenBooking booking, OutsideSend send, Duration limit) {
         long leadMillis = send.sentMillis() - booking.epochMillis();
+        if (booking.isOfGap() && leadMillis > OutsideSendRecorder.CLOCK_SLACK.toMillis()) {
+            return false;
+        }
         // Nobody knows a fee long before its transaction.
         return send.isTransfer()
                 ? leadMillis <= ANY_AMOUNT.toMillis() && -leadMillis <= limit.toMillis()

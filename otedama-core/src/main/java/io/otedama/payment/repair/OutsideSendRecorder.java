@@ -32,7 +32,7 @@ final class OutsideSendRecorder {
     private static final Log LOG = Log.of(OutsideSendRecorder.class);
 
     /** A wallet may date a transaction by its block, whose time can be this far from the pool's clock. */
-    private static final Duration CLOCK_SLACK = Duration.ofHours(2);
+    static final Duration CLOCK_SLACK = Duration.ofHours(2);
 
     private final Wallet wallet;
     private final PaymentLedger ledger;
