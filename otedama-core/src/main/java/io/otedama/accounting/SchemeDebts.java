@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.error.ConfigurationException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -41,6 +42,22 @@ public final class SchemeDebts {
     /** Returns the reference of the correction that makes up for an account's loss at a change. */
     public static String reference(long sequence, int account) {
         return "scheme-change-" + sequence + "-" + account;
+    }
+
+    /** Returns whether this is such a {@link #reference} for the account with this number. */
+    public static boolean isReferenceOf(@Nullable String reference, int account) {
+        return reference != null && reference.matches("scheme-change-\\d+-" + account);
+    }
+
+    /** Rejects the reference of an open debt for a deposit or a withdrawal, after which no correction could settle that debt. */
+    public void requireNotReserved(String reference) {
+        Debt debt = byReference.get(reference);
+        if (debt != null) {
+            throw new ConfigurationException(
+                    "reference",
+                    "belongs to the debt to " + debt.account + ", which only a correction can pay",
+                    "Give each correction, deposit and withdrawal a reference of its own");
+        }
     }
 
     void onBoot() {

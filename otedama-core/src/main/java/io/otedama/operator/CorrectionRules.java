@@ -10,6 +10,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CorrectionReferences;
 import io.otedama.accounting.PayoutPause;
 import io.otedama.accounting.SafetyHold;
+import io.otedama.accounting.SchemeDebts;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
@@ -49,7 +50,7 @@ final class CorrectionRules {
         if (correction.additional()) {
             JournalFormat.require(accounting.tracksRestores(), "additional credits");
         }
-        String target = target(correction.to());
+        String target = target(correction.to(), correction.reference());
         if (correction.reference() != null) {
             JournalFormat.require(accounting.supportsAccounts(), "references of corrections");
             CorrectionReferences.Use earlier = accounting.correctionReferences().find(correction.reference());
@@ -166,7 +167,7 @@ final class CorrectionRules {
                 0);
     }
 
-    private String target(String name) {
+    private String target(String name, @Nullable String reference) {
         int known = accounting.accounts().find(name);
         if (isPoolAccount(known)
                 || accounting.customers().isRegisteredName(name)
@@ -174,6 +175,9 @@ final class CorrectionRules {
             return name;
         }
         String address = canonical(name);
+        if (address == null && known >= 0 && SchemeDebts.isReferenceOf(reference, known)) {
+            return name; // A scheme can owe a login that an authenticator has admitted.
+        }
         if (address == null) {
             throw new ConfigurationException(
                     "to",

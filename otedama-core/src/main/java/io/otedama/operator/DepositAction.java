@@ -64,6 +64,7 @@ public record DepositAction(Deposit deposit) implements OperatorAction<Deposit.R
         JournalFormat.require(accounting.tracksFunds(), "deposits");
         int account = accounting.accounts().find(deposit.account());
         long balance = accounting.ledger().balance(account, Bucket.PAYABLE);
+        accounting.schemes().debts().requireNotReserved(reference());
         CorrectionReferences.Use earlier = accounting.correctionReferences().find(reference());
         if (earlier != null) {
             if (earlier.from() != AccountTable.CHAIN

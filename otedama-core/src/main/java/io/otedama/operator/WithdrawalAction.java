@@ -99,6 +99,7 @@ public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<
                 : accounting.ledger().balance(account, Bucket.PAYABLE);
         if (withdrawal.reference() != null) {
             JournalFormat.require(accounting.supportsAccounts(), "references of withdrawals");
+            accounting.schemes().debts().requireNotReserved(withdrawal.reference());
             CorrectionReferences.Use earlier = accounting.correctionReferences().find(withdrawal.reference());
             if (earlier != null) {
                 if (earlier.from() != account || earlier.to() != account || earlier.amount() != withdrawal.amount()) {

@@ -117,13 +117,14 @@ class CheckTermsTest {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {ADDRESS, "unregistered"})
     @Tag(Tags.SLOW)
     @SuppressWarnings("try")
-    void debtsOfAReplacedSchemeAreReportedUntilThePrintedCommandsHavePaidThem() throws Exception {
+    void debtsOfAReplacedSchemeAreReportedUntilThePrintedCommandsHavePaidThem(String login) throws Exception {
         try (PayoutSchemes.Registration plugIn = PayoutSchemes.register(List.of(new SmppsScheme()));
                 RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
-            journalHalfABlockUnder("smpps");
+            journalHalfABlockUnder("smpps", login);
             start(node, "prop").close();
 
             try (Otedama pool = start(node, "prop")) {
@@ -135,6 +136,7 @@ class CheckTermsTest {
                 paste(health, "ledger deposit");
                 assertThat(paste(health, "ledger correct"))
                         .anyMatch(line -> line.startsWith("correction: amount=2475000000"));
+                paste(health, "ledger correct");
                 unpaid.assertEnded();
             }
             assertThat(CommandRun.of("journal", "tail", "--from=1", "--data=" + data)
@@ -162,6 +164,28 @@ class CheckTermsTest {
                 await().untilAsserted(() -> assertThat(pool.health().toString())
                         .contains("SCHEME_DEBTS_UNPAID", "--reference scheme-change-")
                         .doesNotContain("--amount 2475000000"));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deposit", "withdraw"})
+    @Tag(Tags.SLOW)
+    @SuppressWarnings("try")
+    void onlyACorrectionCanUseTheReferenceOfADebt(String command) throws Exception {
+        try (PayoutSchemes.Registration plugIn = PayoutSchemes.register(List.of(new SmppsScheme()));
+                RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            journalHalfABlockUnder("smpps");
+            try (Otedama pool = start(node, "prop")) {
+                await().untilAsserted(() -> assertThat(pool.health().toString()).contains("SCHEME_DEBTS_UNPAID"));
+                String health = pool.health().toString();
+                String reference = health.replaceFirst("(?s).*?(scheme-change-\\d+-\\d+).*", "$1");
+                paste(health, "ledger deposit");
+
+                CommandRun misuse = CommandRun.of(
+                        "ledger", command, "--amount=1", "--reason=x", "--reference=" + reference, "--data=" + data);
+
+                assertThat(misuse.err()).contains("belongs to the debt to " + ADDRESS);
             }
         }
     }
@@ -238,6 +262,10 @@ class CheckTermsTest {
     }
 
     private void journalHalfABlockUnder(String scheme) {
+        journalHalfABlockUnder(scheme, ADDRESS);
+    }
+
+    private void journalHalfABlockUnder(String scheme, String login) {
         ByteBuffer bytes = ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN);
         int bits = NetworkBits.ofWork(1_000);
         ShareTarget half = new ShareTarget(Difficulty.ONE, Target.MAX, new Work(0, 500));
@@ -247,7 +275,7 @@ class CheckTermsTest {
                     .withRules(12));
             journal.append(new ConfigRecord().encodeKeeping(bytes, 2, scheme, "", 100, 0, ""));
             journal.append(new JobRecord().encode(bytes, 3, 1, Hash256.ZERO, 1, bits, 5_000_000_000L, 5_000_000_000L));
-            journal.append(new WorkerRecord().encode(bytes, 4, 1, ADDRESS, ADDRESS));
+            journal.append(new WorkerRecord().encode(bytes, 4, 1, login, login));
             journal.append(new ShareRecord().encode(bytes, 5, 1, 1, 0, Hash256.ZERO.toBytes(), half, bits));
             journal.flush();
         }
