@@ -415,6 +415,12 @@ public final class OfflineLedger {
         return accounting.awaitsCoinbaseCheck();
     }
 
+    /** Returns whether the journal was restored from its continuous backup, and no pool has checked this coin for what that lacks. */
+    @Internal
+    public boolean awaitsBackupCheck() {
+        return !accounting.registry().backupStatus().uncheckedRuns().isEmpty();
+    }
+
     /** Returns whether this is a main pool's ledger, last run by a version that can be asked whether it still listens for a second one. */
     @Internal
     public boolean listensForSecondPool() {

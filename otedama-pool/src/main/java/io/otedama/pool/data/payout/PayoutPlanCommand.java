@@ -46,6 +46,9 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
         if (ledger.awaitsCoinbaseCheck()) {
             return fail(ExitCode.FAILURE, UNCHECKED_COINBASES);
         }
+        if (ledger.awaitsBackupCheck()) {
+            requirePrimaryBackupCheck(journal);
+        }
         awaitBackup(journal, ledger.sequence());
         if (ledger.hasOpenRestore()) {
             output().printMessage("the ledger is an old copy, so this plan may list balances"
@@ -93,6 +96,18 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
                     + suggest(PAYOUT_STATUS.command()));
         }
         return ExitCode.OK;
+    }
+
+    /** The check may show that the backup is an old copy. It never runs for a coin that is no longer merge-mined. */
+    private void requirePrimaryBackupCheck(JournalReader journal) {
+        if (coin().isOwn()
+                || OfflineLedger.latest(journal, snapshots(), progress(journal), output()::note)
+                        .awaitsBackupCheck()) {
+            throw new PoolException("the data directory was restored from a backup, which may lack later payments."
+                    + " Run the pool until it has checked that with its node and wallet, then try again");
+        }
+        output().printMessage("the pool has not checked this coin for what its restored backup lacks. If it still"
+                + " merge-mines the coin, run it until this message ends before you pay from this plan");
     }
 
     /** A copy of a main pool lists the same balances as the original, and takes some seconds to learn that it is one. */

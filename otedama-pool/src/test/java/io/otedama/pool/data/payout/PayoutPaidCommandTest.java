@@ -12,6 +12,7 @@ import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.DataCommands;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.MergedRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.storage.journal.FileJournal;
@@ -104,6 +105,29 @@ class PayoutPaidCommandTest {
 
         run("payout", "release");
         assertThat(run("payout", "plan").exitCode()).isZero();
+    }
+
+    @Test
+    void thePlanWaitsForTheCheckOfARestoredBackup() {
+        append(FundsRecord.runCut(0));
+        for (CommandRun plan : List.of(run("payout", "plan"), run("payout", "plan", "--coin", "nmc"))) {
+            assertThat(plan.exitCode()).isEqualTo(ExitCode.FAILURE);
+            assertThat(plan.err()).contains("restored from a backup");
+            assertThat(plan.out()).isEmpty();
+        }
+
+        append(FundsRecord.cutRunsChecked(0));
+        assertThat(run("payout", "plan").exitCode()).isZero();
+        CommandRun merged = run("payout", "plan", "--coin", "nmc");
+        assertThat(merged.exitCode()).as("a removed coin is never checked").isZero();
+        assertThat(merged.err()).contains("has not checked");
+    }
+
+    private void append(FundsRecord record) {
+        try (FileJournal journal = openJournal()) {
+            journal.append(record);
+            journal.flush();
+        }
     }
 
     /** The portions of this fee would round the other way if they were computed from the amounts received. */

@@ -43,6 +43,7 @@ public final class ManualPayer {
             stepsToMaturity = world.coin().maturity() + SPARE_STEPS;
             isHeld = true;
         });
+        world.on(World.Hook.DISK_REPLACED, () -> isHeld = true);
     }
 
     /** Without a sheet, books each lost payment again once the backup's blocks have matured, as far as the balance covers it. */
@@ -75,20 +76,20 @@ public final class ManualPayer {
     /** Only its running leader can write to a cluster's journal, and a restored plan lists balances that were paid. */
     boolean canPay() {
         if (world.host().isUp()) {
-            isHeld = Issue.of(world.host().health()).stream().map(Issue::key).anyMatch(HOLDS::contains);
+            isHeld = Issue.of(world.host().health()).stream().map(Issue::key).anyMatch(HOLDS::contains)
+                    || isPlanRejected();
         }
-        return !isHeld && payments.lost().isEmpty() && (world.host().isUp() ? !isPlanRejected() : !isCluster());
+        return !isHeld && payments.lost().isEmpty() && (world.host().isUp() || !isCluster());
     }
 
-    /** A main pool shows no plan until its servers can report a copy of it. */
+    /** A pool shows no plan until it has checked a restored backup, and its servers can report a copy of it. */
     private boolean isPlanRejected() {
-        return world.choices().isChosen("regions")
-                && world.poolCoin(world.coin())
-                                .treasury()
-                                .operatorLedger()
-                                .preview(new PayoutWaitQuery())
-                                .reason()
-                        != null;
+        return world.poolCoin(world.coin())
+                        .treasury()
+                        .operatorLedger()
+                        .preview(new PayoutWaitQuery())
+                        .reason()
+                != null;
     }
 
     private boolean isCluster() {
