@@ -449,6 +449,31 @@ class FundsOutcomeTest {
     }
 
     @Test
+    void shortfallNamesTheSharedRewardWhoseBlockHasLeftTheChain() {
+        start("pplns");
+        Hash256 kept = reward(5, boot(), 102);
+        Hash256 block = reward(6, boot(), 101);
+        check();
+        treasury().share(RewardSharing.byList(kept, Map.of(ALICE, REWARD), "lost"));
+        treasury().share(RewardSharing.byList(block, Map.of(BOB, REWARD), "lost"));
+
+        rig.node.setPosition(block, BlockPosition.STALE);
+        wallet.blocks.put(6, Hash256.ZERO);
+        wallet.sweep();
+        wallet.fund(REWARD);
+        check();
+        check();
+
+        assertThat(rig.pool.health().troubles())
+                .filteredOn(issue -> issue.code().equals("FUNDS_SHORTFALL"))
+                .singleElement()
+                .extracting(Trouble::detail)
+                .asString()
+                .contains("reorganisation", block.toString())
+                .doesNotContain(kept.toString());
+    }
+
+    @Test
     void rewardsOfOtherSoftwareAndOrphansAreLeftAlone() {
         start("pplns");
         reward(5, 0, 101);

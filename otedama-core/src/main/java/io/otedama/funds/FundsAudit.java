@@ -185,6 +185,7 @@ public final class FundsAudit implements SurplusSource {
         boolean hasOtherCause = isLacking && hasOtherCause(access.wallet());
         long held = isLacking ? access.heldAmount() : 0;
         Map<String, Long> unspendable = isLacking ? access.unspendable() : Map.of();
+        Map<Hash256, Long> orphaned = isLacking ? rewards.orphanedAfterSharing(access.wallet()) : Map.of();
         Scan scan = scanHistory(access, funds - liabilities.total());
         Map<Hash256, Long> unbooked = rewards.unbooked();
         unbookedRewards = unbooked;
@@ -202,6 +203,7 @@ public final class FundsAudit implements SurplusSource {
                         held,
                         Outflows.of(accounting, nowMillis, suspectedPayment),
                         unspendable,
+                        orphaned,
                         missing,
                         unbooked,
                         accounting.recoveredRewards().list().stream()

@@ -13,6 +13,7 @@ import java.util.Map;
  * @param held what has left in transactions that hold payouts, and is reported by that hold; read only if the wallet holds too little
  * @param outflows what has left the wallet and waits for the operator
  * @param unspendable see {@link io.otedama.spi.Wallet#unspendable}; read only if the wallet holds too little
+ * @param orphaned the recovered rewards whose blocks left the chain after they were shared; read only if the wallet holds too little
  * @param missing the rewards of immature blocks that the ledger has and the wallet lacks, by block
  * @param unbooked the rewards of this pool that the ledger lacks and that cannot be booked yet, by block
  * @param unassigned the rewards that wait in {@code pool:unassigned}, by block
@@ -26,6 +27,7 @@ public record FundsReading(
         long held,
         Outflows outflows,
         Map<String, Long> unspendable,
+        Map<Hash256, Long> orphaned,
         Map<Hash256, Long> missing,
         Map<Hash256, Long> unbooked,
         Map<Hash256, Long> unassigned,

@@ -5,6 +5,7 @@ import static io.otedama.operation.Operation.LEDGER_REWARDS;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RecoveredRewards.Reward;
 import io.otedama.chain.Hash256;
+import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
 import io.otedama.internal.RecentMap;
 import io.otedama.payment.WalletAccess;
@@ -214,11 +215,9 @@ final class RewardScan {
         return lacking.stream().filter(this::checkMaturity).toList();
     }
 
-    /** Both the wallet and the pool's nodes must have another block at that height, because one of them may be on a fork. */
     private void withdrawOrphaned(Wallet wallet) {
         for (Reward reward : coin.ledger().ask(RewardScan::withdrawable)) {
-            if (!wallet.isOrphaned(reward.block(), reward.height())
-                    || coin.nodes().find(reward.block(), reward.height()).state() != State.STALE) {
+            if (!isOrphaned(reward, wallet)) {
                 return; // A reorganisation that has kept this block has kept the lower ones.
             }
             coin.ledger()
@@ -229,6 +228,29 @@ final class RewardScan {
                     coin.chain().rules().ticker(),
                     reward.block());
         }
+    }
+
+    /** Returns the recent rewards that were shared or written off, and whose blocks have left the chain since. */
+    Map<Hash256, Long> orphanedAfterSharing(Wallet wallet) {
+        List<Reward> shared = coin.ledger()
+                .ask(accounting -> accounting.recoveredRewards().list().stream()
+                        .filter(reward -> !reward.isUnassigned()
+                                && reward.height()
+                                        > accounting.recoveredRewards().checkedHeight())
+                        .toList());
+        try {
+            return shared.stream()
+                    .filter(reward -> isOrphaned(reward, wallet))
+                    .collect(Collectors.toUnmodifiableMap(Reward::block, Reward::amount));
+        } catch (PoolException e) {
+            return Map.of(); // They only explain a gap in the funds, which a failed lookup must not hide.
+        }
+    }
+
+    /** Both the wallet and the pool's nodes must have another block at that height, because one of them may be on a fork. */
+    private boolean isOrphaned(Reward reward, Wallet wallet) {
+        return wallet.isOrphaned(reward.block(), reward.height())
+                && coin.nodes().find(reward.block(), reward.height()).state() == State.STALE;
     }
 
     /** Returns the unassigned rewards that a scan would find again if their blocks returned, highest first. */

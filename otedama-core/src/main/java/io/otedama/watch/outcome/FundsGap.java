@@ -88,6 +88,13 @@ final class FundsGap {
                 + ", but " + expectation
                 + reading.unspendable().entrySet().stream()
                         .map(coins -> "; " + coin.format(coins.getValue()) + " is " + coins.getKey())
+                        .collect(Collectors.joining())
+                + reading.orphaned().entrySet().stream()
+                        .map(reward -> "; a reorganisation has removed block " + reward.getKey()
+                                + ", whose recovered reward of " + coin.format(reward.getValue())
+                                + " was already credited")
+                        .sorted()
+                        .limit(Finding.MAX_NAMED)
                         .collect(Collectors.joining());
         Problem found = Finding.total(reading.unspendable()) >= gap ? Problem.UNSPENDABLE : problem;
         return new Finding(found, detail, gap, Map.of(), true);
