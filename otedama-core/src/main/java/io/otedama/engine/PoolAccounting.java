@@ -198,7 +198,8 @@ final class PoolAccounting {
                 events::publish,
                 !settings.config.accounts().logins().acceptsNames(),
                 ownerLimits(),
-                delayTime);
+                delayTime,
+                regionalServers());
     }
 
     private OwnerLimits ownerLimits() {
@@ -350,13 +351,17 @@ final class PoolAccounting {
 
     /** Returns whether every regional server is booked up to a time, including those that a restored ledger does not know. */
     private boolean hasRegionalWork(long untilMillis) {
-        List<String> configured = settings.regions == null
+        List<String> configured = regionalServers();
+        return pipeline.ask(ledger -> Stream.concat(configured.stream(), ledger.regions().unreviewedServers().stream())
+                .allMatch(server -> ledger.regions().server(server).untilMillis() >= untilMillis));
+    }
+
+    private List<String> regionalServers() {
+        return settings.regions == null
                 ? List.of()
                 : settings.regions.servers().stream()
                         .map(MainConfig.Server::name)
                         .toList();
-        return pipeline.ask(ledger -> Stream.concat(configured.stream(), ledger.regions().unreviewedServers().stream())
-                .allMatch(server -> ledger.regions().server(server).untilMillis() >= untilMillis));
     }
 
     /** Lets the journal flush the records together, because there may be one for each account. */

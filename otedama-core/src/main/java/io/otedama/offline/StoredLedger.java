@@ -138,7 +138,8 @@ public final class StoredLedger {
                 event -> {},
                 setup.rejectsNames(),
                 OwnerLimits.ofStoppedPool(setup.selfService()),
-                null);
+                null,
+                List.of());
         return new OperatorLedger(new CoinLedger(
                 chain, gate, replay(records), PoolClock.system(), null, () -> scope, null, null, surplus, node, null));
     }

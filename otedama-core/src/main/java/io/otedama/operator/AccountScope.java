@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param events receives the events that a change causes
  * @param rejectsNames whether the settings are known to let nobody log in with an account's name
  * @param delayTime null if only the pool's own clock is known
+ * @param regionalServers the names in the settings of a running main pool, of which the ledger may lack some
  */
 public record AccountScope(
         List<Coin> coins,
@@ -30,10 +31,11 @@ public record AccountScope(
         Consumer<PoolEvent> events,
         boolean rejectsNames,
         OwnerLimits owners,
-        @Nullable Supplier<DelayTime> delayTime) {
+        @Nullable Supplier<DelayTime> delayTime,
+        List<String> regionalServers) {
     /** Creates a scope whose changes publish no events, as in a stopped pool. */
     public AccountScope(List<Coin> coins, Duration addressDelay) {
-        this(coins, addressDelay, event -> {}, false, OwnerLimits.ofStoppedPool(false), null);
+        this(coins, addressDelay, event -> {}, false, OwnerLimits.ofStoppedPool(false), null, List.of());
     }
 
     /**

@@ -19,6 +19,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
 import io.otedama.operation.Operation;
+import io.otedama.operation.Reload;
 import io.otedama.payment.PayoutRun;
 import io.otedama.spi.FundsRecord;
 import java.util.List;
@@ -100,6 +101,7 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
             return plan;
         }
         requireRegionalBlocks(ledger, plan.rewards);
+        requireKnownServers(ledger.accountScope());
         new WalletCover(ledger).requireRewards(plan.total(), plan.credited());
         return plan(ledger); // A block may have been recorded while the wallet was read.
     }
@@ -120,6 +122,21 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
                     + servers.stream()
                             .map(server -> REGIONS_ACCEPT_LOSS.command(server).toString())
                             .collect(Collectors.joining(" or ")));
+        }
+    }
+
+    /** A server mines once it has the main pool's settings, and a restored ledger can be older than a server. */
+    private static void requireKnownServers(AccountScope scope) {
+        for (String server : scope.regionalServers()) {
+            if (!scope.coins()
+                    .get(0)
+                    .gate()
+                    .ask(accounting -> accounting.regions().serverNames().contains(server))) {
+                throw new PoolException(
+                        "nothing was shared, because the block may yet arrive from the regional server " + server
+                                + ", of which nothing is booked so far. Run that server until it has caught up. If it will not run,"
+                                + " remove it from regions.servers, and " + Reload.advice());
+            }
         }
     }
 

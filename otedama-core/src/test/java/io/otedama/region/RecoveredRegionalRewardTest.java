@@ -8,9 +8,11 @@ import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.Bucket;
 import io.otedama.spi.FundsRecord;
+import io.otedama.spi.RegionBatchRecord;
 import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.Tags;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,6 +67,23 @@ class RecoveredRegionalRewardTest extends RegionFixture {
         main.acceptLoss("eu");
         share(TO_BOB);
         assertThat(rig.balance(BOB, Bucket.PAYABLE)).isEqualTo(RegionRig.REWARD);
+    }
+
+    @Test
+    void itWaitsForAConfiguredServerThatWasNeverBooked() throws InterruptedException {
+        main.start().restartWith(FundsRecord.rewardRecovered(rig.clock.epochMillis(), BLOCK, 5, RegionRig.REWARD));
+        rig.clock.advance(Duration.ofSeconds(1));
+        main.restartWith(firstBatchOf("eu"));
+        assertThatThrownBy(() -> share(TO_BOB)).hasMessageContainingAll("server us,", "regions.servers");
+
+        main.restartWith(firstBatchOf("us"));
+        share(TO_BOB);
+        assertThat(rig.balance(BOB, Bucket.PAYABLE)).isEqualTo(RegionRig.REWARD);
+    }
+
+    private RegionBatchRecord firstBatchOf(String server) {
+        long now = rig.clock.epochMillis();
+        return RegionBatchRecord.of(now, new RegionBatchRecord.Origin(server, 1, now, now), 1, 0, List.of());
     }
 
     @Test
