@@ -138,6 +138,23 @@ class SecondSheetTest {
     }
 
     @Test
+    void aSheetThatOverdrawsThePoolsFeeSaysSo() {
+        rig.backUp();
+        rig.wallet.fund(10 * COIN);
+        rig.divide(ALICE, 6 * COIN);
+        rig.pay();
+        rig.restore();
+
+        Reconciliation first = rig.sheet();
+        assertThat(row(first, FEE).balance()).isNegative();
+        assertThat(first.notes()).anyMatch(note -> note.contains("overdraws " + FEE));
+        rig.approve(first);
+
+        rig.reward(LOST_HEIGHT, 10 * COIN);
+        assertThat(rig.sheet().notes()).noneMatch(note -> note.contains("overdraws"));
+    }
+
+    @Test
     void aLatePaymentTakesTheOldBalanceButNoLaterEarnings() {
         rig.credit(ALICE, COIN);
         rig.backUp();

@@ -200,6 +200,12 @@ final class Sheet {
             findings.note("The wallet holds " + coin.format(-wallet.difference()) + " less than the ledger will"
                     + " account for. Check the kinds of the transactions.");
         }
+        for (Row row : rows.rows) {
+            if (PoolAccounts.contains(row.account()) && row.balance() < Math.min(0, row.restored())) {
+                findings.note("This sheet overdraws " + row.account() + " to " + coin.format(row.balance())
+                        + ", which you bear. Check that it lists all lost income, and the kinds of the transactions.");
+            }
+        }
         if (ledger.areTransfersSuspended) {
             findings.note("Named accounts are paid again only after " + ACCOUNT_RESUME.command()
                     + ". Repeat the account changes that the backup lacks before you"
