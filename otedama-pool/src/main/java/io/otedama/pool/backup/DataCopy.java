@@ -60,7 +60,7 @@ public record DataCopy(long records, int files, long bytes) {
         afterFiles.run();
         // Copy the journal after the block files: a block whose file was already deleted is in the journal by now.
         records.copyAll(progress);
-        files.copy(DataCopy::isDemoChain);
+        files.copy(name -> isAuxiliaryFile(name) && isDemoChain(name));
 
         try (JournalReader copied = JournalReader.open(journalOf(copy))) {
             if (copied.lastSequence() != records.lastSequence()) {

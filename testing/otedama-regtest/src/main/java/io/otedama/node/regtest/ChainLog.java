@@ -16,6 +16,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -42,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChainLog {
     static final String FILE = "chain.log";
+
+    /** A file of its own, because a backup in this process would release a lock on the log by closing it. */
+    static final String LOCK_FILE = "chain.lock";
 
     /** Larger than any block. */
     private static final int MAX_PAYLOAD_BYTES = Consensus.MAX_BLOCK_WEIGHT + 1;
@@ -74,17 +78,23 @@ final class ChainLog {
     record Entry(Kind kind, byte[] payload) {}
 
     private final Path path;
-    private final HeldFile file;
+    private final HeldFile lock;
     private final FileChannel channel;
     private boolean closed;
 
     private ChainLog(Path path) throws IOException {
         this.path = path;
-        this.file = HeldFile.acquire(
-                path,
+        this.lock = HeldFile.acquire(
+                path.resolveSibling(LOCK_FILE),
                 holder -> configError(
                         path + " is in use by another chain", "End that process first, or choose another directory"));
-        this.channel = file.channel();
+        try {
+            this.channel = FileChannel.open(
+                    path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            lock.close();
+            throw e;
+        }
     }
 
     /**
@@ -219,11 +229,12 @@ final class ChainLog {
 
     /** Releases the directory for other processes. Idempotent. */
     void close() {
-        try {
-            if (!closed) {
-                closed = true;
-                file.close();
-            }
+        if (closed) {
+            return;
+        }
+        closed = true;
+        try (lock) {
+            channel.close();
         } catch (IOException e) {
             throw new UncheckedIOException(path + " cannot be closed", e);
         }

@@ -184,11 +184,25 @@ class ChainDirectoryIT {
     void rejectedSecondOpenKeepsFirstChainsLock() throws IOException {
         try (RegtestChain chain = builder().build()) {
             // The holder is present only if the operating system reports it.
-            Optional<ProcessHandle> holder = HeldFile.holder(directory.resolve(ChainLog.FILE));
+            Optional<ProcessHandle> holder = HeldFile.holder(directory.resolve(ChainLog.LOCK_FILE));
 
             assertThatThrownBy(() -> builder().build()).isInstanceOf(ConfigurationException.class);
 
-            assertThat(HeldFile.holder(directory.resolve(ChainLog.FILE)))
+            assertThat(HeldFile.holder(directory.resolve(ChainLog.LOCK_FILE)))
+                    .as("lock of %s", chain)
+                    .isEqualTo(holder);
+        }
+    }
+
+    /** The demo's continuous backup reads the log in the chain's own process. */
+    @Test
+    void readingTheLogKeepsTheLock() throws IOException {
+        try (RegtestChain chain = builder().build()) {
+            Optional<ProcessHandle> holder = HeldFile.holder(directory.resolve(ChainLog.LOCK_FILE));
+
+            assertThat(Files.readAllBytes(directory.resolve(ChainLog.FILE))).isNotEmpty();
+
+            assertThat(HeldFile.holder(directory.resolve(ChainLog.LOCK_FILE)))
                     .as("lock of %s", chain)
                     .isEqualTo(holder);
         }
