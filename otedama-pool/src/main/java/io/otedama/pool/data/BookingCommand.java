@@ -3,6 +3,7 @@ package io.otedama.pool.data;
 import io.otedama.error.ConfigurationException;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.input.Problems;
+import io.otedama.pool.request.RequestSender;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
@@ -39,7 +40,7 @@ abstract class BookingCommand<R> extends ActionCommand<R> {
 
     /** A running pool would carry out the command, and it knows more of its wallet and nodes than this process can. */
     private int dryRun() {
-        return isInUse() && askPool(true) ? ExitCode.OK : preview();
+        return isInUse() && new RequestSender(data()).maySend() && askPool(true) ? ExitCode.OK : preview();
     }
 
     protected final String reason() {

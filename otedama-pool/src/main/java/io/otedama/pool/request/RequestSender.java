@@ -52,6 +52,11 @@ public final class RequestSender {
         this.claimTimeout = claimTimeout;
     }
 
+    /** Returns whether this user may leave a request, which one who can only read the data directory may not. */
+    public boolean maySend() {
+        return Files.isWritable(directory);
+    }
+
     /**
      * Has the pool apply the action.
      *
