@@ -77,7 +77,7 @@ public record CloseRestoreAction() implements OperatorAction<CloseRestoreAction.
         PayoutRun payouts = ledger.payouts();
         if (payouts != null && hasUnbookedTransactions(payouts)) {
             throw new PoolException("the wallet has sent transactions that the ledger lacks. First resolve what "
-                    + STATUS.command() + " reports");
+                    + STATUS.command() + " reports while the pool runs");
         }
     }
 

@@ -261,7 +261,7 @@ public final class OperatorDecisions {
         unrecorded.forEach(send -> missing.remove(send.txid()));
         if (!missing.isEmpty()) {
             throw new PoolException(missing.get(0) + " is not waiting to be booked or ignored; check the id against "
-                    + STATUS.command());
+                    + STATUS.command() + " while the pool runs");
         }
         return unrecorded.stream()
                 .filter(send -> isSelected(txids, send.txid()))
