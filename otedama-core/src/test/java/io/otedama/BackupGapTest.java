@@ -46,6 +46,7 @@ class BackupGapTest {
     private JobVariant lastJob;
     private long lastMillis;
     private FakeWallet wallet;
+    private String payout = "pplns";
 
     @BeforeEach
     void loseDisk() {
@@ -75,7 +76,7 @@ class BackupGapTest {
             if (wallet != null) {
                 builder.payments(wallet, PaymentPolicy.defaults());
             }
-            return builder.payoutAddress(FakeAddresses.of(9)).payout(PayoutTerms.of("pplns"));
+            return builder.payoutAddress(FakeAddresses.of(9)).payout(PayoutTerms.parse(payout));
         });
     }
 
@@ -210,6 +211,24 @@ class BackupGapTest {
                 .orElseThrow()
                 .write(new Correction("pool:fee", FakeAddresses.of(1), 1_000L, "lost block")
                         .withReference("block-" + block)));
+    }
+
+    /** Under solo, the finder of a lost block is unknown. A current backup has no sheet that would name the block. */
+    @Test
+    void uncreditedBlockOfACurrentBackupIsReportedAfterARestart() {
+        payout = "solo:direct=no";
+        rig.truncateJournal(0);
+        loseDisk();
+        Hash256 block = addBlock(0, 0, 0);
+        startAfter(Duration.ofMinutes(20));
+        assertThat(issues()).contains("RESTORE_BLOCK_UNCREDITED").doesNotContain("RESTORE_OPEN");
+
+        startAfter(Duration.ofHours(1));
+
+        raised(HealthCode.RESTORE_BLOCK_UNCREDITED, rig.pool::health)
+                .endsAfter(() -> coin().treasury().deposit(new Deposit("pool:fee", 1, "nobody", "block-" + block)));
+        startAfter(Duration.ofHours(1));
+        assertThat(issues()).doesNotContain("RESTORE_BLOCK_UNCREDITED");
     }
 
     @Test

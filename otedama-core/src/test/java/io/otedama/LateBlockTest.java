@@ -311,6 +311,19 @@ class LateBlockTest extends TwoHostFixture {
     }
 
     @Test
+    void undistributedBlockIsReportedAfterARestartUnlessItIsOrphaned() throws Exception {
+        BlockClaim late = roundOfAliceAndBob("prop");
+        pruneJournal("prop");
+        reportBlock(late);
+        start("b", "prop", late.block().hash());
+
+        raised(HealthCode.BLOCK_UNCREDITED, () -> pool.health()).endsAfter(() -> {
+            recordStatus(late.block().hash(), Status.ORPHANED);
+            start("b", "prop");
+        });
+    }
+
+    @Test
     @Tag(Tags.SLOW)
     void pruningKeepsLastSnapshotBeforeCrash() throws Exception {
         start("a", "prop");

@@ -268,6 +268,7 @@ public final class Accounting implements AutoCloseable {
                 state.schemes.debts().onAnnounced(record.amounts());
                 return; // With new terms, the scheme could credit a part of these amounts.
             }
+            case BLOCK_UNCREDITED -> correctionReferences().onUncredited(record);
             case RESTORE_EXTENDED -> state.restores.extendBackTo(record.sinceMillis());
             case LOST_PAYMENT -> {
                 state.restores.onLostPayment(record);

@@ -1,10 +1,14 @@
 package io.otedama.accounting;
 
+import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.spi.FundsRecord;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +42,11 @@ public final class CorrectionReferences {
 
     private final Map<String, Use> byReference = RecentMap.byAge(MAX_REFERENCES);
 
+    private record UncreditedBlock(Hash256 hash, String cause) {}
+
+    /** By the reference that each awaits. */
+    private final Map<String, UncreditedBlock> uncredited = new LinkedHashMap<>();
+
     CorrectionReferences() {}
 
     /** Returns null if the reference is unused or empty. */
@@ -48,6 +57,33 @@ public final class CorrectionReferences {
     void add(String reference, Use use) {
         if (!reference.isEmpty()) {
             byReference.put(reference, use);
+            uncredited.remove(reference);
+        }
+    }
+
+    void onUncredited(FundsRecord record) {
+        if (find(record.reference()) == null) {
+            uncredited.put(record.reference(), new UncreditedBlock(record.block(), record.reason()));
+        }
+    }
+
+    /** Returns the blocks that were journaled as uncredited for this cause, and whose references are still unused. */
+    public List<Hash256> uncreditedBlocks(String cause) {
+        return uncredited.values().stream()
+                .filter(block -> block.cause.equals(cause))
+                .map(UncreditedBlock::hash)
+                .toList();
+    }
+
+    void writeUncredited(StateWriter out) {
+        out.putAll(
+                uncredited,
+                (reference, block) -> out.putText(reference).putHash(block.hash).putText(block.cause));
+    }
+
+    void readUncredited(StateReader in) {
+        for (int i = in.getInt(); i > 0; i--) {
+            uncredited.put(in.getText(), new UncreditedBlock(in.getHash(), in.getText()));
         }
     }
 

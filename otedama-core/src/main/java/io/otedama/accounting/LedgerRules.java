@@ -49,7 +49,7 @@ import io.otedama.spi.BootRecord;
  *       One that follows a missed payment and fits later days clearly better than the oldest ones stays unassigned.
  *       The period of a restore can be extended. The templates of the pool's own jobs also value upstream work. A replaced
  *       hybrid can keep its window, and the state keeps the debts that a change of scheme has left unpaid. It also keeps when each
- *       reward was recovered, and when the loss of each regional server was last accepted.
+ *       reward was recovered, when the loss of each regional server was last accepted, and which blocks the operator has yet to credit.
  * </ul>
  */
 final class LedgerRules {

@@ -136,7 +136,11 @@ final class LedgerState {
                         new Section(ROUTINE, registry.workerGaps()::write, registry.workerGaps()::read),
                         new Section(ROUTINE, registry.accountGaps()::write, registry.accountGaps()::read),
                         new Section(ROUTINE, customers.formerAddresses()::write, customers.formerAddresses()::read),
-                        new Section(BLOCK_VALUES, schemes.debts()::write, schemes.debts()::read))
+                        new Section(BLOCK_VALUES, schemes.debts()::write, schemes.debts()::read),
+                        new Section(
+                                BLOCK_VALUES,
+                                decisions.references()::writeUncredited,
+                                decisions.references()::readUncredited))
                 .filter(section -> section.since <= format);
     }
 

@@ -86,6 +86,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private final Accounting accounting;
     private final BooksGate gate;
     private final LateBlocks lateBlocks;
+    private final UncreditedBlocks restoredBlocks;
     private final BlockObserver observer;
     private final PoolClock clock;
     private final RemoteCoinbases remoteCoinbases;
@@ -136,6 +137,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         this.clock = context.clock();
         this.accounting = accounting;
         this.lateBlocks = new LateBlocks(context, this::onFound);
+        this.restoredBlocks = new UncreditedBlocks(context, "restored");
         this.observer = observer;
         this.schemeUpdates = new SchemeUpdates(context);
         this.unpaidBalances = new UnpaidBalances(coin, gate, clock);
@@ -203,6 +205,8 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         }
         endedScheme = ended;
         unpaidBalances.read(accounting);
+        lateBlocks.read(accounting);
+        restoredBlocks.read(accounting);
         previousEarningsAddresses = accounting.earnings().configuredAddresses();
         List<BlockBook.Entry> entries = accounting.blocks().list();
         entries.forEach(entry -> blocks.put(entry.hash(), entry.status()));
@@ -500,7 +504,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     /** After a restore from the continuous backup, prepares the check for its lost blocks; {@link #startPayments} starts it. */
     public void noteCutRuns(BackupGap gap) {
         if (hasUncheckedRuns()) {
-            cutRunBlocks = new CutRunBlocks(context, gap, lateBlocks, payouts, this::lackedRewards);
+            cutRunBlocks = new CutRunBlocks(context, gap, lateBlocks, restoredBlocks, payouts, this::lackedRewards);
         }
     }
 
@@ -573,7 +577,8 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health, BooleanSupplier isNodeDown) {
         health.accept(() -> coin.labelled(blocksHealth(isNodeDown)));
         health.accept(this::lateBlocksHealth);
-        health.accept(() -> cutRunBlocks == null ? null : coin.labelled(cutRunBlocks.health()));
+        health.accept(() -> coin.labelled(
+                cutRunBlocks == null ? CutRunBlocks.healthOf(restoredBlocks, context) : cutRunBlocks.health()));
         health.accept(() -> coin.labelled(NewLedgerCheck.health(accounting.origin(), coin.chain())));
         health.accept(() -> fundsAudit == null ? null : coin.labelled(fundsAudit.addressHealth()));
         health.accept(() -> coin.labelled(remoteCoinbases.health()));

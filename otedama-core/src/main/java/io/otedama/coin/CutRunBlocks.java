@@ -84,12 +84,13 @@ final class CutRunBlocks implements AutoCloseable {
             CoinContext context,
             BackupGap gap,
             LateBlocks lateBlocks,
+            UncreditedBlocks uncredited,
             @Nullable PayoutRun payouts,
             Supplier<List<WalletReceipt>> lackedRewards) {
         this.context = context;
         this.gate = context.gate();
         this.gap = gap;
-        this.uncredited = new UncreditedBlocks(gate);
+        this.uncredited = uncredited;
         this.runs = gate.ask(ledger -> ledger.registry().backupStatus().uncheckedRuns());
         this.lackedRewards = lackedRewards;
         this.lateBlocks = lateBlocks;
@@ -204,7 +205,11 @@ final class CutRunBlocks implements AutoCloseable {
             if (divides && run.isPresent() && isAllForPool(coinbase)) {
                 recordLate(coinbase, run.get());
             } else if (payouts == null && paysPool(coinbase)) {
-                uncredited.add(coinbase.block());
+                if (isOldCopy()) { // Its sheet names the lost blocks until the operator approves it.
+                    uncredited.addUntilRestart(coinbase.block());
+                } else {
+                    uncredited.add(coinbase.block());
+                }
                 LOG.warn("Nobody is credited the pool's part of block {}, which the backup lacks", coinbase.block());
             }
         }
@@ -291,6 +296,11 @@ final class CutRunBlocks implements AutoCloseable {
                             "Connect the wallet, and a synchronized node that has not pruned those blocks; the search is"
                                     + " retried automatically.");
         }
+        return healthOf(uncredited, context);
+    }
+
+    /** Returns the report of the blocks that this or an earlier search has left uncredited, or null if there are none. */
+    static @Nullable ComponentHealth healthOf(UncreditedBlocks uncredited, CoinContext context) {
         String blocks = uncredited.list().stream()
                 .map(block -> block + " (reference " + UncreditedBlocks.reference(block) + ")")
                 .collect(Collectors.joining(", "));

@@ -65,7 +65,12 @@ final class LateBlocks implements AutoCloseable {
         this.gate = context.gate();
         this.clock = context.clock();
         this.onFound = onFound;
-        this.uncredited = new UncreditedBlocks(gate);
+        this.uncredited = new UncreditedBlocks(context, "late");
+    }
+
+    /** See {@link UncreditedBlocks#read}. */
+    void read(Accounting ledger) {
+        uncredited.read(ledger);
     }
 
     /**
@@ -165,6 +170,10 @@ final class LateBlocks implements AutoCloseable {
             boolean isHistoryLost = pastLedger == null && foundAt.isPresent() && !isWeighed;
             LateSplit split = new LateSplit(claim, gate, clock);
             long splitId = split.write(pastLedger, isHistoryLost);
+            boolean isUnassigned = isHistoryLost || splitId == Accounting.UNKNOWN_SPLIT;
+            if (isUnassigned) { // First, because a retry after the weighing cannot tell that the history is lost.
+                uncredited.add(hash);
+            }
             TrackedBlock block = claim.block();
             if (pastLedger != null && !isWeighed) {
                 pastLedger
@@ -176,7 +185,7 @@ final class LateBlocks implements AutoCloseable {
                         .records(clock.epochMillis())
                         .forEach(gate::write);
             }
-            report(hash, isHistoryLost || splitId == Accounting.UNKNOWN_SPLIT, foundAt.isEmpty() && !isWeighed);
+            report(hash, isUnassigned, foundAt.isEmpty() && !isWeighed);
             return new TrackedBlock(hash, block.height(), block.jobNumber(), workerId, block.coinbaseValue(), splitId);
         }
     }
@@ -184,7 +193,6 @@ final class LateBlocks implements AutoCloseable {
     private void report(Hash256 hash, boolean isUnassigned, boolean isTimeUnknown) {
         problems.remove(hash);
         if (isUnassigned) {
-            uncredited.add(hash);
             ComponentHealth issue = uncreditedIssue(hash);
             context.coin().warn(LOG, issue.detail() + ". " + issue.remedy());
         } else if (isTimeUnknown) {
@@ -209,7 +217,8 @@ final class LateBlocks implements AutoCloseable {
                                 + LEDGER_CORRECT
                                         .command()
                                         .with("--from", "pool:rounding")
-                                        .coin(context.coin().chain()) + "." + UncreditedBlocks.ENDING);
+                                        .coin(context.coin().chain()) + "." + UncreditedBlocks.ENDING
+                                + " On a regional server, restart it instead.");
     }
 
     private void reportProblem(Hash256 hash, String detail, HealthCode code, String remedy) {

@@ -77,7 +77,9 @@ public final class FundsRecord extends RecordView {
         /** The copy had run before it was marked, so the open restore's period begins earlier. It needs BOOT format 17. */
         RESTORE_EXTENDED(15),
         /** The next CONFIG record of this run leaves these debts of the payout scheme unpaid. It needs BOOT format 17. */
-        SCHEME_DEBTS(16);
+        SCHEME_DEBTS(16),
+        /** The operator must credit this block by a correction. The reason names the cause. It needs BOOT format 17. */
+        BLOCK_UNCREDITED(17);
 
         private final int code;
 
@@ -174,6 +176,11 @@ public final class FundsRecord extends RecordView {
     /** @param amounts base units by account name, for at most {@link #MAX_ACCOUNTS} accounts */
     public static FundsRecord schemeDebts(long epochMillis, Map<String, Long> amounts) {
         return of(epochMillis, Kind.SCHEME_DEBTS, Hash256.ZERO, 0, amounts, "", "");
+    }
+
+    /** @param reference that of the correction or deposit which ends the report */
+    public static FundsRecord blockUncredited(long epochMillis, Hash256 block, String cause, String reference) {
+        return of(epochMillis, Kind.BLOCK_UNCREDITED, block, 0, Map.of(), cause, reference);
     }
 
     public static FundsRecord restoreClosed(long epochMillis) {
