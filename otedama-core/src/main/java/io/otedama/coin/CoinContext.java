@@ -8,5 +8,12 @@ import io.otedama.spi.PoolClock;
  *
  * @param gate access to the live ledger
  * @param history recomputes earlier states of the ledger
+ * @param isRegionalServer whether a main pool keeps the balances, so that this ledger accepts no corrections
  */
-public record CoinContext(MinedCoin coin, BooksGate gate, PastLedger history, BlockFinders finders, PoolClock clock) {}
+public record CoinContext(
+        MinedCoin coin,
+        BooksGate gate,
+        PastLedger history,
+        BlockFinders finders,
+        PoolClock clock,
+        boolean isRegionalServer) {}

@@ -39,9 +39,7 @@ final class UncreditedBlocks {
 
     /** Reports a block, and journals that. A regional server does not, because no correction could end its report. */
     void add(Hash256 block) {
-        if (context.gate()
-                .ask(ledger ->
-                        ledger.tracksBlockValues() && ledger.regions().ownName().isEmpty())) {
+        if (!context.isRegionalServer() && context.gate().ask(Accounting::tracksBlockValues)) {
             context.gate()
                     .write(FundsRecord.blockUncredited(context.clock().epochMillis(), block, cause, reference(block)));
         }
@@ -65,10 +63,16 @@ final class UncreditedBlocks {
 
     /** An orphaned block has no reward to credit, but may return to the chain. */
     private void update(Accounting ledger) {
-        blocks.removeIf(block -> ledger.correctionReferences().find(reference(block)) != null);
+        blocks.removeIf(
+                block -> ledger.correctionReferences().find(reference(block)) != null || isRecovered(ledger, block));
         orphaned = blocks.stream()
                 .filter(block -> ledger.blocks().hasStatus(block, Status.ORPHANED)
                         || ledger.blocks().hasStatus(block, Status.LOST))
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** A reward that a wallet has recovered has a report and a remedy of its own. */
+    private static boolean isRecovered(Accounting ledger, Hash256 block) {
+        return ledger.blocks().find(block) == null && ledger.recoveredRewards().isKnown(block);
     }
 }

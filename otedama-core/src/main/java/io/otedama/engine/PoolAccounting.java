@@ -167,7 +167,8 @@ final class PoolAccounting {
         PastLedger history = new PastLedger(gate.journal(), coinSnapshots, settings.journal::durableSequence);
         BooksGate observed =
                 new PaymentEvents(changes.track(gate), coin.chain().name(), settings.clock, events::publish);
-        CoinContext context = new CoinContext(coin, observed, history, finders, settings.clock);
+        CoinContext context =
+                new CoinContext(coin, observed, history, finders, settings.clock, settings.mainPool != null);
         return new RunningCoin(
                 new CoinAccounting(context, ledger, listener, errors),
                 ledger.restores(),

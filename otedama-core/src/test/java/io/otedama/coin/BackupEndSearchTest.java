@@ -102,7 +102,8 @@ class BackupEndSearchTest {
                 new AsMerged(ring),
                 new PastLedger(journal, null, journal::durableSequence),
                 new BlockFinders(ring, new WorkerTable(1), clock),
-                clock);
+                clock,
+                false);
     }
 
     private record AsMerged(BooksGate ledger) implements BooksGate {

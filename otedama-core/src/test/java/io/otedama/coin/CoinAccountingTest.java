@@ -53,7 +53,8 @@ class CoinAccountingTest {
             ring,
             new PastLedger(journal, null, journal::durableSequence),
             new BlockFinders(ring, new WorkerTable(1), clock),
-            clock);
+            clock,
+            false);
     private final CoinAccounting coinAccounting =
             new CoinAccounting(context, accounting, this::onBlockStatus, (where, error, fatal) -> {});
     private final List<String> received = new CopyOnWriteArrayList<>();

@@ -94,7 +94,8 @@ class ForgottenCoinbasesTest {
             ring,
             new PastLedger(journal, null, journal::durableSequence),
             new BlockFinders(ring, new WorkerTable(1), clock),
-            clock);
+            clock,
+            false);
     private final LateBlocks late = new LateBlocks(context, this::onFound);
 
     @AfterEach

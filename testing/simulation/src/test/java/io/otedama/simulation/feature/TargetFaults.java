@@ -14,7 +14,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -70,8 +69,7 @@ final class TargetFaults {
         });
         world.operator().waitsOn(HealthCode.BACKUP_INCOMPLETE, HealthCode.BACKUP_UNVERIFIED);
         // As after any old copy, the oracle counts the lost blocks of a pool without a wallet as lost.
-        world.operator()
-                .on(Set.of(HealthCode.BLOCK_UNCREDITED, HealthCode.RESTORE_BLOCK_UNCREDITED), issue -> world.restart());
+        world.operator().on(HealthCode.RESTORE_BLOCK_UNCREDITED, issue -> world.restart());
     }
 
     /** Returns whether the target may still be damaged, so that a lost disk would lose the ledger. */
