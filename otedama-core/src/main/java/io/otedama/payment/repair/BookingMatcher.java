@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  * cover a smaller outflow, which may be a theft.
  */
 public final class BookingMatcher {
+    /** A wallet may date a transaction by its block, whose time can be this far from the pool's clock. */
+    static final Duration CLOCK_SLACK = Duration.ofHours(2);
+
     /** How far apart a booking and a transaction may be if their amounts agree. */
     private static final Duration SAME_AMOUNT = Duration.ofDays(30);
 
@@ -129,7 +132,7 @@ public final class BookingMatcher {
 
     private static boolean isInTime(OpenBooking booking, OutsideSend send, Duration limit) {
         long leadMillis = send.sentMillis() - booking.epochMillis();
-        if (booking.isOfGap() && leadMillis > OutsideSendRecorder.CLOCK_SLACK.toMillis()) {
+        if (booking.isOfGap() && leadMillis > CLOCK_SLACK.toMillis()) {
             return false;
         }
         // Nobody knows a fee long before its transaction.

@@ -19,7 +19,6 @@ import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletSendRecord;
 import io.otedama.spi.WalletSendRecord.Kind;
 import io.otedama.spi.WalletTransaction;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,9 +29,6 @@ import java.util.stream.Stream;
  */
 final class OutsideSendRecorder {
     private static final Log LOG = Log.of(OutsideSendRecorder.class);
-
-    /** A wallet may date a transaction by its block, whose time can be this far from the pool's clock. */
-    static final Duration CLOCK_SLACK = Duration.ofHours(2);
 
     private final Wallet wallet;
     private final PaymentLedger ledger;
@@ -132,7 +128,8 @@ final class OutsideSendRecorder {
                 || Stream.of(
                                 accounting.outsideSends().sinceMillis(),
                                 accounting.payments().lastMillis())
-                        .anyMatch(since -> since <= now && send.epochMillis() < since - CLOCK_SLACK.toMillis()));
+                        .anyMatch(since ->
+                                since <= now && send.epochMillis() < since - BookingMatcher.CLOCK_SLACK.toMillis()));
     }
 
     /** Returns the transaction as an outflow that nothing explains yet. */
