@@ -27,9 +27,6 @@ class ReferenceDeviceCheck extends ReferenceRig {
 
     @Test
     void referenceDeviceMinesSharesAndBlocksAtPool() throws Exception {
-        // The device ignores min_ntime and uses its clock. On a new chain its first block would set the median time,
-        // and a job that it starts in the same second would be too old.
-        chain.mineBlocks(MEDIAN_TIME_BLOCKS);
         Otedama pool = startPool();
 
         PoolProcess device = programs.startMiningDevice(
@@ -57,6 +54,9 @@ class ReferenceDeviceCheck extends ReferenceRig {
     }
 
     private Otedama startPool() {
+        // The device ignores min_ntime and uses its clock. On a new chain its first block would set the median time,
+        // and a job that it starts in the same second would be too old.
+        chain.mineBlocks(MEDIAN_TIME_BLOCKS);
         return closeAfterTest(poolBuilder().sv2("127.0.0.1:0").start());
     }
 
