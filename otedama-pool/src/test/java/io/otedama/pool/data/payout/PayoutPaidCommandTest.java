@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Network;
+import io.otedama.internal.LittleEndian;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.data.amounts.PaidAmounts;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.DataCommands;
 import io.otedama.spi.BootRecord;
+import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.MergedRecord;
 import io.otedama.spi.PaymentNoteRecord;
+import io.otedama.spi.RecordView;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import java.nio.ByteBuffer;
@@ -123,7 +126,21 @@ class PayoutPaidCommandTest {
         assertThat(merged.err()).contains("has not checked");
     }
 
-    private void append(FundsRecord record) {
+    @Test
+    void thePlanWarnsOfABackupThatLacksAPaymentOfTheWallet() {
+        append(new BootRecord()
+                .encode(LittleEndian.bytes(256), 0, 2, Network.BITCOIN_REGTEST.genesis(), "test")
+                .withNewestRules());
+        append(new ConfigRecord().encodeKeeping(LittleEndian.bytes(256), 0, "pplns", "", 0, 0, ""));
+        append(FundsRecord.runCut(0));
+        append(PaymentNoteRecord.logCut(0));
+        assertThat(run("payout", "plan").err()).contains("old copy", "ledger reconcile");
+
+        append(PaymentNoteRecord.reconciled(0));
+        assertThat(run("payout", "plan").err()).doesNotContain("old copy");
+    }
+
+    private void append(RecordView record) {
         try (FileJournal journal = openJournal()) {
             journal.append(record);
             journal.flush();
