@@ -250,6 +250,29 @@ class PaymentsAfterCancellationTest {
         assertThat(List.of(rig.received(1), rig.received(2))).containsOnly(OWED);
     }
 
+    /** A node finds another wallet's transaction only through an unspent output. */
+    @Test
+    void aFormerWalletsPaymentWhoseOutputsAreAllSpentCanBeBooked() throws Exception {
+        cancel();
+        mineAbandoned();
+        changeWallet();
+        rig.bootWithNewestRules();
+        rig.wallet.withoutUnspentOutputs.add(abandoned.txid());
+        rig.run.release();
+
+        assertThat(rig.dueRound().reason()).contains("payout paid " + abandoned.txid());
+        var waiting = raised(HealthCode.CANCELLED_PAYMENT_MAY_CONFIRM, rig.run::health);
+
+        rig.recordManualPayment(abandoned.txid(), 1, OWED);
+        rig.recordManualPayment(abandoned.txid(), 2, OWED);
+        rig.credit(3, OWED);
+        rig.dueRound();
+        rig.wallet.mine(1);
+
+        assertThat(List.of(rig.received(1), rig.received(2), rig.received(3))).containsOnly(OWED);
+        waiting.assertEnded();
+    }
+
     @Test
     void aChangeOfWalletHoldsNothingOnceAFinalPaymentHasSpentTheInput() throws Exception {
         cancel();

@@ -163,6 +163,9 @@ public final class FakeWallet implements Wallet {
     /** Its own transactions that it has no record of, as after restoring an old backup. */
     public final Set<Hash256> forgotten = new HashSet<>();
 
+    /** Confirmed transactions of another wallet that the node cannot find, so that they seem to lack an input. */
+    public final Set<Hash256> withoutUnspentOutputs = new HashSet<>();
+
     /** Transactions that the history omits, as a daemon's does if they pay only change. */
     public final Set<Hash256> unlisted = new HashSet<>();
 
@@ -824,7 +827,7 @@ public final class FakeWallet implements Wallet {
     }
 
     private TransactionState find(Hash256 txid, List<TxOutPoint> inputs) {
-        if (isAnotherWallet) {
+        if (isAnotherWallet || withoutUnspentOutputs.contains(txid)) {
             return TransactionState.lost(0);
         }
         WalletReceipt receipt = incoming.get(txid);

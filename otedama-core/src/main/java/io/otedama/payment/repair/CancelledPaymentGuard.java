@@ -136,22 +136,32 @@ public final class CancelledPaymentGuard {
         }
     }
 
-    /** Only the operator can tell what has spent a former wallet's input, and whether that is final. */
+    /**
+     * Only the operator can tell what has spent a former wallet's input, and whether that is final. It may be the cancelled
+     * transaction itself, which a node no longer finds once its outputs are spent.
+     */
     private void requireFinalSpend(Hash256 txid, TransactionState state, List<TxOutPoint> inputs) {
-        if (isSpentInFormerWallet(txid, state)
-                && !isRiskAccepted(txid)
-                && !lossExplained.computeIfAbsent(
+        if (!isSpentInFormerWallet(txid, state)
+                || lossExplained.computeIfAbsent(
                         txid, id -> context.ledger().history().showsLostInput(id, inputs))) {
+            return;
+        }
+        if (isUnbookedInFormerWallet(txid)) {
+            Network chain = context.ledger().network();
             throw new PaymentsWaitException(
                     Obstacle.CANCELLED_MAY_CONFIRM,
-                    "the cancelled transaction " + txid + " of a former wallet lacks an input, but could still replace"
-                            + " the transaction that has spent it, and pay its miners twice. Once that wallet shows that"
-                            + " another transaction has spent it and is final, run "
+                    "an input of the cancelled transaction " + txid
+                            + " of a former wallet is spent, and its miners could"
+                            + " be paid twice. Look that transaction up in the former wallet. If it has confirmed, book"
+                            + " all that it paid them with "
+                            + PAYOUT_PAID.command(txid).coin(chain)
+                            + ". If another transaction has spent the input and is final, run "
                             + PAYOUT_IGNORE
                                     .command(txid)
                                     .with("--reason", "input-spent")
-                                    .coin(context.ledger().network()));
+                                    .coin(chain));
         }
+        lossExplained.put(txid, true); // Otherwise each round would search the whole journal for the booking.
     }
 
     private boolean isSpentInFormerWallet(Hash256 txid, TransactionState state) {
