@@ -42,7 +42,13 @@ public final class CorrectionReferences {
 
     private final Map<String, Use> byReference = RecentMap.byAge(MAX_REFERENCES);
 
-    private record UncreditedBlock(Hash256 hash, String cause) {}
+    /**
+     * A block that the operator may have to credit.
+     *
+     * @param amount the most that miners may be owed of it, in base units; 0 if that is unknown
+     * @param epochMillis when it was journaled
+     */
+    public record UncreditedBlock(Hash256 hash, String cause, long amount, long epochMillis) {}
 
     /** By the reference that each awaits. */
     private final Map<String, UncreditedBlock> uncredited = new LinkedHashMap<>();
@@ -63,27 +69,33 @@ public final class CorrectionReferences {
 
     void onUncredited(FundsRecord record) {
         if (find(record.reference()) == null) {
-            uncredited.put(record.reference(), new UncreditedBlock(record.block(), record.reason()));
+            long amount = record.amounts().values().stream().reduce(0L, Math::addExact);
+            uncredited.put(
+                    record.reference(),
+                    new UncreditedBlock(record.block(), record.reason(), amount, record.epochMillis()));
         }
     }
 
     /** Returns the blocks that were journaled as uncredited for this cause, and whose references are still unused. */
-    public List<Hash256> uncreditedBlocks(String cause) {
+    public List<UncreditedBlock> uncreditedBlocks(String cause) {
         return uncredited.values().stream()
                 .filter(block -> block.cause.equals(cause))
-                .map(UncreditedBlock::hash)
                 .toList();
     }
 
     void writeUncredited(StateWriter out) {
         out.putAll(
                 uncredited,
-                (reference, block) -> out.putText(reference).putHash(block.hash).putText(block.cause));
+                (reference, block) -> out.putText(reference)
+                        .putHash(block.hash)
+                        .putText(block.cause)
+                        .putLong(block.amount)
+                        .putLong(block.epochMillis));
     }
 
     void readUncredited(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
-            uncredited.put(in.getText(), new UncreditedBlock(in.getHash(), in.getText()));
+            uncredited.put(in.getText(), new UncreditedBlock(in.getHash(), in.getText(), in.getLong(), in.getLong()));
         }
     }
 

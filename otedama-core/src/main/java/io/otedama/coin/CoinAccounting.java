@@ -87,6 +87,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private final BooksGate gate;
     private final LateBlocks lateBlocks;
     private final UncreditedBlocks restoredBlocks;
+    private final EstimatedDeductions estimates;
     private final BlockObserver observer;
     private final PoolClock clock;
     private final RemoteCoinbases remoteCoinbases;
@@ -138,6 +139,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         this.accounting = accounting;
         this.lateBlocks = new LateBlocks(context, this::onFound);
         this.restoredBlocks = new UncreditedBlocks(context, "restored");
+        this.estimates = new EstimatedDeductions(context);
         this.observer = observer;
         this.schemeUpdates = new SchemeUpdates(context);
         this.unpaidBalances = new UnpaidBalances(coin, gate, clock);
@@ -207,6 +209,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         unpaidBalances.read(accounting);
         lateBlocks.read(accounting);
         restoredBlocks.read(accounting);
+        estimates.read(accounting);
         previousEarningsAddresses = accounting.earnings().configuredAddresses();
         List<BlockBook.Entry> entries = accounting.blocks().list();
         entries.forEach(entry -> blocks.put(entry.hash(), entry.status()));
@@ -271,9 +274,6 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     }
 
     public void startPayments() {
-        if (missingCoinbases != null) {
-            missingCoinbases.start();
-        }
         if (payouts != null) {
             if (!coin.hasAddresses()) {
                 payouts.expectNamedAccounts(); // NamedBalances reports such accounts.
@@ -282,7 +282,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             payouts.start();
         }
         if (cutRunBlocks != null) {
-            cutRunBlocks.start();
+            cutRunBlocks.start(this::checkCoinbases);
+        } else {
+            checkCoinbases();
         }
         if (fundsAudit != null) {
             var unused = fundsAudit.request(); // The outcome checks repeat it, but only after a minute.
@@ -496,9 +498,15 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             return;
         }
         MissingCoinbases search =
-                new MissingCoinbases(new CoinRestoreAdapter(context, lateBlocks, this::onFound), poolScript);
+                new MissingCoinbases(new CoinRestoreAdapter(context, lateBlocks, estimates, this::onFound), poolScript);
         followTip(node, search::onTip);
         missingCoinbases = search;
+    }
+
+    private void checkCoinbases() {
+        if (missingCoinbases != null) {
+            missingCoinbases.start();
+        }
     }
 
     /** After a restore from the continuous backup, prepares the check for its lost blocks; {@link #startPayments} starts it. */
@@ -582,8 +590,8 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         health.accept(() -> coin.labelled(NewLedgerCheck.health(accounting.origin(), coin.chain())));
         health.accept(() -> fundsAudit == null ? null : coin.labelled(fundsAudit.addressHealth()));
         health.accept(() -> coin.labelled(remoteCoinbases.health()));
-        health.accept(() -> missingCoinbases == null ? null : missingCoinbases.health());
-        health.accept(() -> missingCoinbases == null ? null : missingCoinbases.estimateHealth());
+        health.accept(this::coinbasesHealth);
+        health.accept(() -> coinbasesHealth() == null ? estimates.health() : null);
         health.accept(() ->
                 coin.labelled(Optional.ofNullable(unpaidBalances.namedHealth()).orElse(unpayable)));
         health.accept(() -> coin.labelled(endedScheme));
@@ -618,6 +626,11 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     /** Returns the problem with a block of an earlier run, or null if there is none. */
     public @Nullable ComponentHealth lateBlocksHealth() {
         return coin.labelled(lateBlocks.health());
+    }
+
+    private @Nullable ComponentHealth coinbasesHealth() {
+        MissingCoinbases search = missingCoinbases;
+        return search == null ? null : search.health();
     }
 
     /** Stops payments first, then block tracking. */

@@ -27,13 +27,18 @@ import java.util.function.Predicate;
 final class CoinRestoreAdapter implements CoinAccess {
     private final CoinContext context;
     private final LateBlocks lateBlocks;
+    private final EstimatedDeductions estimates;
     private final BiFunction<TrackedBlock, Long, CompletableFuture<?>> onFound;
 
     /** @param onFound records a block with the time at which it was found */
     CoinRestoreAdapter(
-            CoinContext context, LateBlocks lateBlocks, BiFunction<TrackedBlock, Long, CompletableFuture<?>> onFound) {
+            CoinContext context,
+            LateBlocks lateBlocks,
+            EstimatedDeductions estimates,
+            BiFunction<TrackedBlock, Long, CompletableFuture<?>> onFound) {
         this.context = context;
         this.lateBlocks = lateBlocks;
+        this.estimates = estimates;
         this.onFound = onFound;
     }
 
@@ -110,7 +115,14 @@ final class CoinRestoreAdapter implements CoinAccess {
 
     @Override
     public void recordOverpayment(Hash256 block, Map<String, Long> excess, long nowMillis) {
-        context.gate().write(OverpaymentRecord.ofCoinbase(nowMillis, block, excess));
+        if (context.gate().ask(accounting -> accounting.restore().isOpen())) {
+            context.gate().write(OverpaymentRecord.ofCoinbase(nowMillis, block, excess));
+        }
+    }
+
+    @Override
+    public void recordEstimate(Hash256 block, List<Payment> payees) {
+        estimates.add(block, payees);
     }
 
     @Override

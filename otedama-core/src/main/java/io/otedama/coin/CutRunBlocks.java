@@ -69,7 +69,7 @@ final class CutRunBlocks implements AutoCloseable {
     private final @Nullable PayoutRun payouts;
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-restored-blocks");
     private final UncreditedBlocks uncredited;
-    /** The blocks that the backup had. The check of the coinbases adds others meanwhile, and credits nobody for them. */
+    /** The blocks that the backup had. */
     private final Set<Hash256> restoredBlocks;
 
     /** Null if the coin's blocks cannot be searched. Set before the start. */
@@ -107,11 +107,12 @@ final class CutRunBlocks implements AutoCloseable {
         tip = new Tip(hash, height);
     }
 
-    void start() {
-        var unused = scheduler.scheduleWithFixedDelay(this::attempt, 0, RETRY_MS, TimeUnit.MILLISECONDS);
+    /** @param onChecked runs once it is known whether the backup is an old copy */
+    void start(Runnable onChecked) {
+        var unused = scheduler.scheduleWithFixedDelay(() -> attempt(onChecked), 0, RETRY_MS, TimeUnit.MILLISECONDS);
     }
 
-    private void attempt() {
+    private void attempt(Runnable onChecked) {
         Tip currentTip = tip;
         if (currentTip == null && poolScript != null) {
             return;
@@ -125,6 +126,7 @@ final class CutRunBlocks implements AutoCloseable {
             }
             failure = null;
             scheduler.shutdown();
+            onChecked.run();
             if (payouts != null) {
                 var unused = payouts.refresh(); // A run may be waiting.
             }

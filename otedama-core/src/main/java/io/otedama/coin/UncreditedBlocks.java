@@ -33,7 +33,7 @@ final class UncreditedBlocks {
 
     /** Loads the blocks of earlier runs, before the pipeline owns the ledger. */
     void read(Accounting ledger) {
-        blocks.addAll(ledger.correctionReferences().uncreditedBlocks(cause));
+        ledger.correctionReferences().uncreditedBlocks(cause).forEach(block -> blocks.add(block.hash()));
         update(ledger);
     }
 

@@ -183,6 +183,12 @@ public final class FundsRecord extends RecordView {
         return of(epochMillis, Kind.BLOCK_UNCREDITED, block, 0, Map.of(), cause, reference);
     }
 
+    /** @param amount the most that miners may be owed of the block, in base units */
+    public static FundsRecord blockUncredited(
+            long epochMillis, Hash256 block, String cause, String reference, long amount) {
+        return of(epochMillis, Kind.BLOCK_UNCREDITED, block, 0, Map.of("pool:rounding", amount), cause, reference);
+    }
+
     public static FundsRecord restoreClosed(long epochMillis) {
         return of(epochMillis, Kind.RESTORE_CLOSED, Hash256.ZERO, 0, Map.of(), "", "");
     }

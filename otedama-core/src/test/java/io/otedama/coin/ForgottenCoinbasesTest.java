@@ -30,6 +30,7 @@ import io.otedama.spi.BootRecord;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PaymentNoteRecord;
@@ -97,6 +98,7 @@ class ForgottenCoinbasesTest {
             clock,
             false);
     private final LateBlocks late = new LateBlocks(context, this::onFound);
+    private final EstimatedDeductions estimates = new EstimatedDeductions(context);
 
     @AfterEach
     void close() {
@@ -154,23 +156,39 @@ class ForgottenCoinbasesTest {
         assertThat(claims()).extracting(CoinbaseClaims.Claim::debt).containsExactly(BALANCE);
     }
 
+    @Test
+    void anExactDeductionIsNotReported() {
+        backUp("tides");
+        chain.mine(backupBoot, output(POOL, 920_000), output(ALICE, 80_000));
+        restore();
+        check();
+
+        assertThat(estimates.health()).isNull();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aDeductionThatMayIncludeTheMinersShareIsReportedForADay(boolean paysPool) {
+    void aDeductionThatMayIncludeTheMinersShareIsReportedForADay(boolean restarts) {
         backUp("tides");
-        Hash256 block = chain.mine(backupBoot, output(paysPool ? POOL : STRANGER, 920_000), output(ALICE, 80_000));
+        Hash256 block = chain.mine(backupBoot, output(STRANGER, 920_000), output(ALICE, 80_000));
         restore();
+        check();
+        clock.advance(Duration.ofHours(23));
 
-        try (MissingCoinbases search = start()) {
-            await().until(() ->
-                    !ring.ask(accounting -> accounting.restoreStatus().hasUncheckedCoinbases()));
-            if (!paysPool) {
-                assertThat(search.estimateHealth().detail()).contains(block.toString(), "0.00050000");
-                raised(HealthCode.RESTORE_COINBASES_ESTIMATED, search::estimateHealth)
-                        .endsAfter(() -> clock.advance(Duration.ofDays(1)));
-            }
-            assertThat(search.estimateHealth()).isNull();
-        }
+        EstimatedDeductions report = restarts ? estimatesAfterRestart() : estimates;
+
+        assertThat(report.health().detail()).contains(block.toString(), "0.00050000");
+        raised(HealthCode.RESTORE_COINBASES_ESTIMATED, report::health)
+                .endsAfter(() -> clock.advance(Duration.ofHours(1)));
+        assertThat(estimatesAfterRestart().health()).isNull();
+    }
+
+    private EstimatedDeductions estimatesAfterRestart() {
+        return ring.ask(ledger -> {
+            EstimatedDeductions restarted = new EstimatedDeductions(context);
+            restarted.read(ledger);
+            return restarted;
+        });
     }
 
     @Test
@@ -222,6 +240,20 @@ class ForgottenCoinbasesTest {
         credit(STRANGER, 20_000);
 
         assertThat(balance(STRANGER, Bucket.PAYABLE)).isZero();
+    }
+
+    /** No sheet follows such a restore, so nothing would end the offsets. */
+    @Test
+    void correctionAfterTheRestoreOfACurrentBackupIsNotOffset() {
+        backUp("tides", 0);
+        chain.mine(backupBoot, output(POOL, 980_000), output(STRANGER, 20_000));
+        ring.write(FundsRecord.runCut(clock.epochMillis()));
+        boot();
+        ring.write(FundsRecord.cutRunsChecked(clock.epochMillis()));
+        check();
+        credit(STRANGER, 20_000);
+
+        assertThat(balance(STRANGER, Bucket.PAYABLE)).isEqualTo(20_000);
     }
 
     @Test
@@ -285,7 +317,7 @@ class ForgottenCoinbasesTest {
 
     private MissingCoinbases start() {
         MissingCoinbases search = new MissingCoinbases(
-                new CoinRestoreAdapter(context, late, this::onFound),
+                new CoinRestoreAdapter(context, late, estimates, this::onFound),
                 output(POOL, 1).script());
         search.onTip(chain.tip, chain.height);
         search.start();

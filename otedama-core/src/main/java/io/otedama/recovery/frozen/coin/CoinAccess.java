@@ -61,11 +61,15 @@ public interface CoinAccess {
     void recordBlock(Hash256 block, int height, long foundMillis, long value, List<Payment> payees, long nowMillis);
 
     /**
-     * Journals what a coinbase paid beyond the balances.
+     * Journals what a coinbase paid beyond the balances of an old copy. A current backup lacks no correction that this could
+     * have paid.
      *
      * @param excess base units by account name
      */
     void recordOverpayment(Hash256 block, Map<String, Long> excess, long nowMillis);
+
+    /** Reports deductions from balances that may have been the payees' parts of the block instead. */
+    void recordEstimate(Hash256 block, List<Payment> payees);
 
     /** Reports the heights of the blocks that the backup lacks to the payout scheme. */
     void recordLostBlocks(List<Integer> heights, int tipHeight);

@@ -47,7 +47,6 @@ public final class MissingCoinbases implements AutoCloseable {
 
     private final CoinAccess coin;
     private final byte[] poolScript;
-    private final EstimatedDeductions estimates;
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-restore");
     private volatile @Nullable Tip tip;
     private volatile @Nullable ComponentHealth health;
@@ -56,14 +55,16 @@ public final class MissingCoinbases implements AutoCloseable {
     public MissingCoinbases(CoinAccess coin, byte[] poolScript) {
         this.coin = coin;
         this.poolScript = poolScript;
-        this.estimates = new EstimatedDeductions(coin);
     }
 
     public void onTip(Hash256 hash, int height) {
         tip = new Tip(hash, height);
     }
 
-    /** Call this after the blocks of the data directory have been recovered, since their claims are exact. */
+    /**
+     * Call this after the blocks of the data directory have been recovered, since their claims are exact, and once it is known
+     * whether the backup is an old copy.
+     */
     public void start() {
         var unused = scheduler.scheduleWithFixedDelay(this::attempt, 0, RETRY_MS, TimeUnit.MILLISECONDS);
     }
@@ -109,7 +110,7 @@ public final class MissingCoinbases implements AutoCloseable {
                     balances.onPaid(payees);
                     heights.add(coinbase.height());
                     if (!balances.isExact(coinbase)) {
-                        estimates.add(coinbase.block(), payees);
+                        coin.recordEstimate(coinbase.block(), payees);
                     }
                 }
             }
@@ -203,11 +204,6 @@ public final class MissingCoinbases implements AutoCloseable {
     /** Returns the current problem, or null unless the check is failing. */
     public @Nullable ComponentHealth health() {
         return health;
-    }
-
-    /** Returns {@link EstimatedDeductions#health}, unless the check is failing. */
-    public @Nullable ComponentHealth estimateHealth() {
-        return health == null ? estimates.health(NAME) : null;
     }
 
     /** Stops the search. An unfinished check is repeated at the next start. */

@@ -1,7 +1,5 @@
 package io.otedama.pool.data.text;
 
-import static io.otedama.operation.Operation.PAYOUT_BOOK;
-
 import io.otedama.chain.CoinUnit;
 import io.otedama.pool.console.CommandOutput;
 
@@ -12,9 +10,10 @@ public final class AlreadyPaidText {
     /** Prints the explanation, unless the amount is 0. */
     public static void print(CommandOutput output, long alreadyPaid, CoinUnit unit) {
         if (alreadyPaid > 0) {
-            output.printMessage(unit.format(alreadyPaid) + " of this goes to pool:fee, because payments recorded with "
-                    + PAYOUT_BOOK.mention() + " have already paid that much beyond the balances. Money that"
-                    + " is owed on top of those payments needs --additional");
+            output.printMessage(
+                    unit.format(alreadyPaid) + " of this goes to pool:fee, because payments that were booked after"
+                            + " a restore have already paid that much beyond the balances. Money that"
+                            + " is owed on top of those payments needs --additional");
         }
     }
 }
