@@ -3,7 +3,6 @@ package io.otedama;
 import io.otedama.account.AccountDirectory;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.FeeChange;
-import io.otedama.accounting.RestoreState;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.accounting.Transfers;
 import io.otedama.accounting.UnpaidTransfers;
@@ -374,9 +373,7 @@ public final class OfflineLedger {
     /** Returns whether this is an old copy whose restore the operator has yet to close. */
     @Internal
     public boolean hasOpenRestore() {
-        RestoreState restore = accounting.restore();
-        // After the deprecated procedure, a pool without a wallet stays unreconciled for good.
-        return restore.isMarked() || (restore.isOpen() && restore.stage() != RestoreState.Stage.NONE);
+        return accounting.restore().awaitsClosing();
     }
 
     /** Returns the pending payments. */

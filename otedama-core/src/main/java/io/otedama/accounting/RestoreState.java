@@ -83,4 +83,12 @@ public record RestoreState(Stage stage, Comparison comparison, Procedure procedu
     public boolean isOpen() {
         return isUnreconciled() || stage.isOpen();
     }
+
+    /**
+     * Whether the operator has yet to close the restore. Unlike {@link #isOpen}, this also ends for a pool without a wallet
+     * that used the deprecated procedure, which leaves it unreconciled for good.
+     */
+    public boolean awaitsClosing() {
+        return isMarked() || (isOpen() && stage != Stage.NONE);
+    }
 }

@@ -115,7 +115,7 @@ final class CoinRestoreAdapter implements CoinAccess {
 
     @Override
     public void recordOverpayment(Hash256 block, Map<String, Long> excess, long nowMillis) {
-        if (context.gate().ask(accounting -> accounting.restore().isOpen())) {
+        if (context.gate().ask(accounting -> accounting.restore().awaitsClosing())) {
             context.gate().write(OverpaymentRecord.ofCoinbase(nowMillis, block, excess));
         }
     }

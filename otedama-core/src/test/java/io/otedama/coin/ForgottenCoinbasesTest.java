@@ -243,9 +243,15 @@ class ForgottenCoinbasesTest {
     }
 
     /** No sheet follows such a restore, so nothing would end the offsets. */
-    @Test
-    void correctionAfterTheRestoreOfACurrentBackupIsNotOffset() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void correctionAfterTheRestoreOfACurrentBackupIsNotOffset(boolean hasUsedDeprecatedProcedure) {
         backUp("tides", 0);
+        if (hasUsedDeprecatedProcedure) {
+            restore();
+            check();
+            ring.write(FundsRecord.restoreClosed(clock.epochMillis()));
+        }
         chain.mine(backupBoot, output(POOL, 980_000), output(STRANGER, 20_000));
         ring.write(FundsRecord.runCut(clock.epochMillis()));
         boot();
