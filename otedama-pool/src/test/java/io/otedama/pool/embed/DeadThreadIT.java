@@ -92,6 +92,7 @@ class DeadThreadIT {
                     .limit(1)
                     .anyMatch(frame -> frame.getMethodName().matches("(?i).*(wait|park|poll|sleep).*"))) {
                 victim.stop();
+                victim.interrupt(); // A thread in an idle selector receives the error only when it wakes.
             }
             victim.join(1_000);
             return !victim.isAlive();
