@@ -40,8 +40,7 @@ class RestartMeasurement {
         System.out.println("the first start with a ledger store, whose close takes a snapshot:");
         RestartProcess.run(journal, snapshots);
         List<Long> snapshotSequences = FileLedgerStore.open(snapshots).sequences();
-        // After so many records a periodic snapshot is due too, and precedes that of the close on a slow host.
-        assertThat(snapshotSequences).hasSizeBetween(1, 2);
+        assertThat(snapshotSequences).hasSize(1);
         assertThat(snapshotSequences.get(0)).isGreaterThan(shares);
         System.out.println("a start from that snapshot, of record " + snapshotSequences.get(0) + ", "
                 + FileLedgerStore.open(snapshots).load(snapshotSequences.get(0)).state().length + " bytes:");

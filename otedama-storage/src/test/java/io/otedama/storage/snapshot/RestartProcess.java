@@ -6,6 +6,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.share.ShareVerdict;
+import io.otedama.snapshot.SnapshotPolicy;
 import io.otedama.spi.MiningJob;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
@@ -36,6 +37,8 @@ public final class RestartProcess {
                 .journal(FileJournal.open(Path.of(arguments[0]), JournalConfig.defaults()));
         if (arguments.length > 1) {
             builder.ledgerStore(FileLedgerStore.open(Path.of(arguments[1])));
+            // By default the replayed records trigger a periodic snapshot, which would distort the time of the close.
+            builder.snapshots(new SnapshotPolicy(Long.MAX_VALUE, SnapshotPolicy.DEFAULT.interval()));
         }
         try (Pool pool = builder.build()) {
             pool.start();
